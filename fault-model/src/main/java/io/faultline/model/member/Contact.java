@@ -8,7 +8,8 @@ import io.faultline.model.quorum.Quorum;
 
 import java.time.Duration;
 
-/// Members tell each other that they are alive, and each counts those that it hears.
+/// Settings for a member's quorum check. Members send heartbeats to each other, and a member that
+/// hears from too few of them fences itself.
 @Shorthand("reaction")
 public record Contact(
         @Setting("what a member does when it hears from too few members") Reaction reaction,
@@ -29,7 +30,7 @@ public record Contact(
                         byDefault = "quorum")
                 Until until) {
 
-    /// Who must be heard again before a member returns.
+    /// Which members must be heard again before a member resumes.
     public enum Until {
         @Definition("enough members for a quorum")
         QUORUM,
@@ -43,9 +44,9 @@ public record Contact(
         }
     }
 
-    /// Whether it is so many that a member may go on.
+    /// Whether the member hears from enough members to serve.
     ///
-    /// @param isOut whether it has stopped for want of others
+    /// @param isOut whether the member has already stopped for lack of a quorum
     boolean suffices(int heard, int members, boolean isOut) {
         return isOut && until == Until.ALL ? heard == members : quorum.holds(heard, members);
     }

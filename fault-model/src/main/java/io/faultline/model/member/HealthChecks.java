@@ -10,9 +10,8 @@ import io.faultline.model.Turn;
 
 import java.time.Duration;
 
-/// Something on each machine asks its node again and again whether it works, and kills it when it
-/// has not answered so many times in a row; as the kubelet does with liveness probes, and as groups
-/// of machines do that replace each other.
+/// Settings for liveness probes, like those of the kubelet or an auto-scaling group. A [Checker]
+/// probes each node periodically, and kills and restarts it after a number of consecutive failures.
 public record HealthChecks(
         @Setting(
                         value =
@@ -35,7 +34,7 @@ public record HealthChecks(
                 Duration grace)
         implements Part {
 
-    /// Which way a question takes through a node.
+    /// How a node handles a probe.
     public enum Path {
         @Definition(
                 "in the node's work queue, like a request: a node that is restoring a checkpoint"

@@ -33,12 +33,13 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 
-/// A node as a member of the cluster. It knows what messages have told it, and what it no longer
-/// hears, and does what its settings say when that is a reason to stop: the strictest thing, if
-/// there are several reasons. When there is none any more, it returns.
+/// The actor that makes a node fence itself. It stops the node when the node is declared failed,
+/// loses contact with a quorum, or fails to renew its lease. With several causes, the strictest
+/// configured reaction applies. When no cause remains, the member rejoins by its [Returning]
+/// policy.
 ///
-/// While it pauses, it alone goes on, to find out when others are back. With its node it forgets
-/// whom it heard, but not what it was told of its partitions.
+/// While the node is paused, only this actor keeps running, to detect when other members are back.
+/// A crash erases which members it has heard, but not the known status of its shards.
 @Entity
 public class Member extends Actor {
 
@@ -53,19 +54,18 @@ public class Member extends Actor {
     private PartitionId self;
     private LastHeard peers = new LastHeard(0);
 
-    // What it was told of partitions, and which of that it has passed on to their members.
+    // The last reported status of each shard, and the last report forwarded to the shard's member.
     private final Map<PartitionId, Message.Standing> standings = new HashMap<>(); // never iterated
     private final Map<PartitionId, Long> passedOn = new HashMap<>(); // never iterated
 
-    // Why it has stopped, and what it does therefore.
+    // The current causes for stopping, and the reaction to each.
     private final Map<SelfStopCause, Reaction> reasons = new EnumMap<>(SelfStopCause.class);
     private final Queue<Long> stops = new ArrayDeque<>();
     private long stoppedAt = NEVER;
     private Refusal fence = Refusal.NOTHING; // as the trace shows it
 
-    // How it returns: what it owned when it stopped, whose entities others have taken over since,
-    // and
-    // who waits for a share.
+    // State for rejoining: the entities owned at the stop, the shards whose entities others have
+    // since taken over, and the shards that wait for an assignment.
     private long brings;
     private final Set<PartitionId> replaced = new HashSet<>(); // never iterated
     private final Set<PartitionId> joining = new HashSet<>(); // never iterated
@@ -83,7 +83,7 @@ public class Member extends Actor {
         this.registrar = registrar;
     }
 
-    /// Introduces it to all members, itself included, and to all partitions.
+    /// Sets all members, including this one, and all shards.
     @NonEvent
     public void meet(List<Member> allMembers, List<Partition> all) {
         this.allMembers = allMembers;
@@ -93,9 +93,9 @@ public class Member extends Actor {
         peers = new LastHeard(allMembers.size());
     }
 
-    // Signs of life.
+    // Heartbeats and leases.
 
-    /// Begins to listen to others, and to have its lease renewed.
+    /// Starts the heartbeats and the lease renewals.
     public void start() {
         started = true;
         if (host().isUp()) {
@@ -103,8 +103,7 @@ public class Member extends Actor {
         }
     }
 
-    /// @param isFirst whether the run begins, so that others have begun at other times if they are
-    ///   not in step
+    /// @param isFirst whether this is the start of the run, when timers may be staggered
     private void beginDuties(boolean isFirst) {
         settings.noQuorum()
                 .ifPresent(contact -> {
@@ -128,7 +127,7 @@ public class Member extends Actor {
                 });
     }
 
-    /// It is time to tell the others that it is alive, and to see whom it hears.
+    /// Sends the periodic heartbeat, and schedules the quorum check.
     public void giveSign() {
         var period = settings.noQuorum().orElseThrow().heartbeat();
         whileUp(period.toNanos(), Turn.DELIVERY.of(self), () -> this.giveSign());
@@ -136,7 +135,7 @@ public class Member extends Actor {
         Kronos.after(0, Turn.TIMER.of(self), whileUp(this::lookAround));
     }
 
-    /// All members that speak at this instant have spoken.
+    /// Checks the quorum, after the heartbeats of this instant have been sent.
     private void lookAround() {
         var contact = settings.noQuorum().orElseThrow();
         long now = host().clock().read();
@@ -174,7 +173,7 @@ public class Member extends Actor {
         allMembers.stream().filter(other -> other != this).forEach(other -> send(other, sign));
     }
 
-    /// It is time to have its lease renewed.
+    /// Requests a renewal of the lease.
     public void renew() {
         later(settings.leaseOver().orElseThrow().renew(), () -> this.renew());
         speak(() -> send(registrar, new Message.Renewal(self, host().clock().counted())));
@@ -187,7 +186,7 @@ public class Member extends Actor {
         leaseEnd = later(left, () -> this.leaseOver());
     }
 
-    /// Its lease is over, and was not renewed.
+    /// Stops the member because its lease has expired.
     public void leaseOver() {
         stop(SelfStopCause.LEASE_OVER);
     }
@@ -196,8 +195,7 @@ public class Member extends Actor {
         return Optional.of(whileUp(span.toNanos(), Turn.TIMER.of(self), call));
     }
 
-    /// Has something said when the node has done what it had to do before; a node that pauses does
-    /// nothing, so it is said at once.
+    /// Runs a send after the node's queued work, or immediately if the node is paused.
     private void speak(Runnable action) {
         var call = whileUp(action);
         if (host().isPaused()) {
@@ -207,7 +205,7 @@ public class Member extends Actor {
         }
     }
 
-    // What it is told.
+    // Incoming messages.
 
     @Override
     public void receive(Envelope envelope) {
@@ -248,7 +246,7 @@ public class Member extends Actor {
         }
     }
 
-    /// Tells a member that is heard, but was declared failed, that it was.
+    /// Tells a member that is still heard that its shard was declared failed.
     private void passOn(PartitionId partition) {
         if (isFailed(partition)) {
             var standing = standings.get(partition);
@@ -291,7 +289,7 @@ public class Member extends Actor {
         send(registrar, new Message.Refutation(partition));
     }
 
-    // Reasons to stop.
+    // Stopping.
 
     private void stop(SelfStopCause cause) {
         if (reasons.containsKey(cause)) {
@@ -332,7 +330,7 @@ public class Member extends Actor {
         }
     }
 
-    /// Does the strictest thing for which it has a reason.
+    /// Applies the strictest reaction among the current causes.
     private void obey() {
         var strictest = Collections.max(reasons.values());
         var refusal = strictest.refusal();
@@ -361,7 +359,7 @@ public class Member extends Actor {
                 Kronos.after(span.toNanos(), Turn.HEAL.ofNobody(), () -> node.repaired(exits)));
     }
 
-    // The return.
+    // Rejoining.
 
     private void comeBack() {
         int number = ++returns;
@@ -388,8 +386,8 @@ public class Member extends Actor {
         host().wake();
     }
 
-    /// Partitions that have failed will get a share when they are recovered; the others have to
-    /// give up what they own first, unless that has happened since the member stopped.
+    /// Rejoins as a new member. Failed shards get entities when they are recovered; the others must
+    /// first give up theirs, unless that has happened since the member stopped.
     private void joinAnew() {
         for (var partition : host().partitions()) {
             if (isFailed(partition)) {
@@ -405,7 +403,7 @@ public class Member extends Actor {
         }
     }
 
-    /// What had to pass before it returns has passed, unless it has had another reason to stop.
+    /// Completes a probation or merge, unless the member has stopped again meanwhile.
     public void returnAfterAll(int number) {
         if (number == returns) {
             returned();
@@ -428,7 +426,7 @@ public class Member extends Actor {
         Kronos.observe(new MemberReturned(host().id(), settings.returns().comeback(), after));
     }
 
-    // Its node.
+    // Node lifecycle.
 
     @Override
     @NonEvent
@@ -437,8 +435,8 @@ public class Member extends Actor {
         abandonReturn();
     }
 
-    /// Whatever it was told still holds, unless it exited because of that; the rest has to turn out
-    /// anew.
+    /// A declared failure still applies after a restart, unless the member exited because of it.
+    /// The other causes must be detected again.
     @Override
     @NonEvent
     public void nodeRestarted() {

@@ -6,8 +6,8 @@ import io.faultline.model.observation.MemberObserved.Reaction;
 
 import java.time.Duration;
 
-/// A member may go on only for so long without the consent of the controller, which it asks for
-/// again and again. It measures that by its own clock, from when it asked.
+/// Settings for a lease that each member must keep renewing with the coordinator in order to serve.
+/// The member times the lease on its own clock, from the moment of its request.
 @Shorthand("reaction")
 public record MemberLease(
         @Setting("what a member does when its lease expires") Reaction reaction,

@@ -14,8 +14,9 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What nodes conclude from what they are told and from what they no longer hear: each gets a
-/// [Member], which may stop it.
+/// The `members` section of a scenario, which configures self-fencing: how a node reacts to being
+/// declared failed, losing its quorum or losing its lease, and how it rejoins. Installs a [Member]
+/// on each node and one [Registrar].
 public record MemberSettings(
         @Setting("what a member does when it learns that it was declared failed; default: nothing")
                 Optional<Reaction> declaredFailed,
@@ -50,7 +51,7 @@ public record MemberSettings(
         restart.ifPresent(each -> Require.positive("restart", each));
     }
 
-    /// What a member does that has a reason to stop.
+    /// The configured reaction to a cause for stopping.
     Reaction reactionTo(SelfStopCause cause) {
         return switch (cause) {
             case DECLARED_FAILED -> declaredFailed.orElseThrow();
@@ -60,10 +61,10 @@ public record MemberSettings(
         };
     }
 
-    /// How long it takes at most, once nothing is wrong any more, until a member serves again that
-    /// has stopped, unless it stays away for good.
+    /// The longest time from the end of all faults until a stopped member serves again, unless it
+    /// has exited permanently.
     ///
-    /// @param entities how many it owned
+    /// @param entities how many entities the member owned
     public Duration longestReturn(int entities) {
         return Stream.of(
                         restart,
@@ -75,12 +76,12 @@ public record MemberSettings(
                 .reduce(Duration.ZERO, Duration::plus);
     }
 
-    /// Whether members contradict who thinks ill of them.
+    /// Whether members refute suspicions and declarations of failure.
     boolean refute() {
         return declaredFailed.filter(reaction -> reaction == Reaction.REFUTE).isPresent();
     }
 
-    /// Whether members have to know that they were declared failed, and that they are no longer.
+    /// Whether members must be notified when they are declared failed or healthy again.
     boolean areTold() {
         return declaredFailed.isPresent() || returns instanceof AsNew;
     }

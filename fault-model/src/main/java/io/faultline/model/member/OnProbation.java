@@ -7,7 +7,8 @@ import io.faultline.model.observation.MemberObserved.Comeback;
 
 import java.time.Duration;
 
-/// It goes on when it has had no reason to stop for some time.
+/// A rejoin policy in which a member resumes only after a probation period without any cause to
+/// stop.
 @Definition("after a probation period with no reason to stop")
 public record OnProbation(
         @Setting(value = "how long the member must have had no reason to stop", byDefault = "10s")

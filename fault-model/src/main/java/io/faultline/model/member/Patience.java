@@ -7,8 +7,9 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Queue;
 
-/// How often a member may have reason to stop. One time more, and it exits, whatever its reaction
-/// would be, and nothing starts it again.
+/// A limit on how often a member may stop itself within a sliding time window. A member that
+/// exceeds the limit exits, whatever its configured reaction, and stays down for `away` or
+/// permanently.
 public record Patience(
         @Setting("how many times a member may stop itself") int times,
         @Setting("the time window in which stops are counted") Duration within,
@@ -21,9 +22,9 @@ public record Patience(
         away.ifPresent(each -> Require.positive("away", each));
     }
 
-    /// Whether it is over, now that there is one more reason to stop.
+    /// Records another stop, and returns whether the limit is exceeded.
     ///
-    /// @param stops when there were others; those that are long past are taken out
+    /// @param stops the times of earlier stops; those outside the window are removed
     boolean isOver(Queue<Long> stops, long now) {
         stops.add(now);
         while (now - stops.element() > within.toNanos()) {

@@ -21,11 +21,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/// Speaks to members on behalf of a controller, on its node: tells them what it takes them to be,
-/// renews the leases of those that it does not take to be failed, and hears what they say for
-/// themselves.
+/// The coordinator's endpoint for the self-fencing protocol of each [Member]. It notifies members
+/// of their status, renews the leases of members that are not declared failed, and handles their
+/// refutations and requests to rejoin.
 ///
-/// What it has told is durable, as what the controller believes.
+/// The notifications that it has sent are durable, like the coordinator's view.
 @Entity
 public class Registrar extends Actor implements StatusListener {
 
@@ -52,7 +52,7 @@ public class Registrar extends Actor implements StatusListener {
         this.newcomers = new Repeats(partitions);
     }
 
-    /// Introduces it to the members and their partitions.
+    /// Sets the members and their shards.
     @NonEvent
     public void meet(List<Member> members, List<Partition> partitions) {
         this.allMembers = members;
@@ -60,8 +60,7 @@ public class Registrar extends Actor implements StatusListener {
         members.forEach(member -> this.members.put(member.host(), member));
     }
 
-    /// Whether the controller changes its mind is of interest to a member if it is about a failure;
-    /// or a suspicion, if members contradict.
+    /// Notifies members of changes to or from failed, and of suspicions if members refute them.
     @Override
     public void statusChanged(Change change) {
         boolean isFailure =
@@ -75,7 +74,7 @@ public class Registrar extends Actor implements StatusListener {
         }
     }
 
-    /// Members that listen to each other pass on what they are told, so all of them have to know.
+    /// Members that exchange heartbeats forward status changes, so all of them must be notified.
     private void tell(Message.Standing standing) {
         if (settings.noQuorum().isPresent()) {
             allMembers.forEach(member -> send(member, standing));
@@ -111,7 +110,7 @@ public class Registrar extends Actor implements StatusListener {
         }
     }
 
-    /// Whether a failover has fenced a partition with a newer epoch.
+    /// Whether a failover has fenced a shard with a newer epoch.
     @NonEvent
     boolean isFenced(PartitionId partition) {
         return fencesByEpoch && hasFailed(partition);
@@ -121,7 +120,7 @@ public class Registrar extends Actor implements StatusListener {
         return controller.status(partition) == PartitionStatus.FAILED;
     }
 
-    /// What was on its way is lost, so everything is said again.
+    /// Resends all notifications, because those in transit were lost.
     @Override
     @NonEvent
     public void nodeRestarted() {

@@ -4,15 +4,15 @@ import io.faultline.model.observation.MemberObserved.Comeback;
 
 import java.time.Duration;
 
-/// How a member returns that had stopped itself, once it has no more reason for that.
+/// The policy by which a member that has fenced itself rejoins the cluster once the cause is gone.
 public sealed interface Returning permits AtOnce, OnProbation, AsNew, ByMerging {
 
-    /// What is observed of it.
+    /// The policy's name in observations.
     Comeback comeback();
 
-    /// How long that takes by itself.
+    /// The time that rejoining itself takes.
     ///
-    /// @param entities how many it owned
+    /// @param entities how many entities the member owned
     default Duration takes(int entities) {
         return Duration.ZERO;
     }

@@ -2,10 +2,10 @@ package io.faultline.model.membership;
 
 import java.util.List;
 
-/// How one view differs from the one before it.
+/// The difference between a membership view and its predecessor.
 ///
-/// @param left the members that are in it no longer, in order
-/// @param joined those that are new, or have started anew, in order
+/// @param left the members that were removed, in ascending order
+/// @param joined the members that are new or have restarted, in ascending order
 public record Change(List<Integer> left, List<News.Join> joined) {
 
     public static final Change NONE = new Change(List.of(), List.of());

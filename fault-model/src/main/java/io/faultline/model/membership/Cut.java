@@ -6,10 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 
-/// When the accusations against members are enough to have them leave together.
+/// Settings for Rapid's multi-process cut detection, which removes several failed members in one
+/// view change.
 ///
-/// As long as a member has been accused by some of those that watch it, but not by enough, members
-/// wait: more failures are about to be found, and all are to leave in one step.
+/// The view change is deferred while any member's number of accusations is between the low and the
+/// high watermark, because more failures are probably about to be detected.
 ///
 /// Source: Suresh, Malkhi, Gopalan, Porto Carreiro & Lokhandwala, _Stable and consistent membership
 /// at scale with Rapid_, [arXiv 1803.03620](https://arxiv.org/abs/1803.03620), 2018.
@@ -27,9 +28,9 @@ public record Cut(
         }
     }
 
-    /// Who is to leave now.
+    /// Returns the members to remove now.
     ///
-    /// @param accusations on how many rings each member is accused
+    /// @param accusations the number of rings on which each member is accused
     public List<Integer> leaving(SortedMap<Integer, Integer> accusations) {
         boolean isUnstable =
                 accusations.values().stream().anyMatch(count -> count >= low && count < high);

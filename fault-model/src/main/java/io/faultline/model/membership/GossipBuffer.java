@@ -3,7 +3,8 @@ package io.faultline.model.membership;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The news that a member passes on whenever it speaks to another, for some rounds.
+/// The membership events that one member piggybacks on its outgoing messages. Each event stays in
+/// the buffer for a number of rounds that is logarithmic in the group size.
 public final class GossipBuffer {
 
     private final int lasts;
@@ -12,26 +13,26 @@ public final class GossipBuffer {
 
     private record Item(News news, long until) {}
 
-    /// @param members among whom it spreads: the more, the longer it is passed on
+    /// @param members the size of the group
     public GossipBuffer(int members) {
         this.lasts = Integer.SIZE - Integer.numberOfLeadingZeros(members) + 2;
     }
 
-    /// There is something to pass on from this round on.
+    /// Adds an event, starting in the given round.
     public void add(News news, long round) {
         items.removeIf(item -> item.news.equals(news));
         items.add(new Item(news, round + lasts));
         told = items.stream().map(Item::news).toList();
     }
 
-    /// Another round begins.
+    /// Starts a round, and drops the expired events.
     public void turn(long round) {
         if (!items.isEmpty() && items.removeIf(item -> item.until <= round)) {
             told = items.stream().map(Item::news).toList();
         }
     }
 
-    /// All that it tells now.
+    /// The events to send now.
     public List<News> told() {
         return told;
     }

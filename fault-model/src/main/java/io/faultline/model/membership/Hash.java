@@ -1,6 +1,7 @@
 package io.faultline.model.membership;
 
-/// A hash of two numbers, of which every bit depends on every bit of both.
+/// A deterministic 64-bit hash of two numbers, based on SplitMix64. It orders members on rings and
+/// in committees.
 public final class Hash {
 
     private static final long GOLDEN = 0x9E3779B97F4A7C15L;

@@ -11,11 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// What one member has heard of the others, and what follows from it for the next view.
+/// One member's state in the Fireflies-style membership protocol: the accusations, rebuttals, join
+/// requests and votes that it has heard. From these it derives the next view change.
 ///
-/// An accusation counts if it comes from a member that watches the accused one in this view, on a
-/// ring that is not disabled. It is void as soon as the accused contradicts; it cannot do so once
-/// the next view is there.
+/// An accusation counts only if the accuser monitors the accused in the current view, on a ring
+/// that is not disabled. A rebuttal cancels the accusation, unless the next view is already
+/// installed.
 public final class Hearsay {
 
     private final Rings rings;
@@ -28,8 +29,8 @@ public final class Hearsay {
     private final TreeMap<Long, Map<Integer, Change>> votes = new TreeMap<>();
     private MembershipView view;
 
-    /// @param committee how many members decide about the next view
-    /// @param cut how many accusations it takes; one if it is left out
+    /// @param committee how many members vote on the next view
+    /// @param cut how many accusations remove a member; one if empty
     public Hearsay(Rings rings, int committee, Optional<Cut> cut, MembershipView view) {
         this.rings = rings;
         this.committee = committee;
@@ -37,9 +38,9 @@ public final class Hearsay {
         this.view = view;
     }
 
-    /// Takes news in.
+    /// Applies a gossiped event.
     ///
-    /// @return whether it was new, and is worth to be passed on
+    /// @return whether the event was new and should be forwarded
     public boolean hear(News news) {
         return switch (news) {
             case Accusation accusation -> accuse(accusation);
@@ -97,7 +98,7 @@ public final class Hearsay {
         return true;
     }
 
-    /// The number of the last that a member said of itself.
+    /// The sequence number of a member's latest note or join request.
     public long note(int member) {
         return notes.getOrDefault(member, 0L);
     }
@@ -107,17 +108,17 @@ public final class Hearsay {
         return (disabled.getOrDefault(member, 0L) >> ring & 1) != 0;
     }
 
-    /// Whether a member is accused, and has not contradicted.
+    /// Whether a member has an accusation that it has not rebutted.
     public boolean isAccused(int member) {
         return accused.containsKey(member);
     }
 
-    /// Whether a member wants to be in the next view.
+    /// Whether a member has asked to join the next view.
     public boolean isJoining(int member) {
         return joining.containsKey(member);
     }
 
-    /// The accusation that stands against a member on a ring; where one is enough, that on any.
+    /// The open accusation against a member on a ring; on any ring if one accusation suffices.
     public Optional<Accusation> accusation(int member, int ring) {
         var all = accused.get(member);
         if (all == null) {
@@ -128,7 +129,7 @@ public final class Hearsay {
                 : Optional.of(all.firstEntry().getValue());
     }
 
-    /// Who has been accused for so many rounds, and has not contradicted.
+    /// The members whose accusations have gone unrebutted for `rebuttal` rounds.
     public List<Integer> lost(long round, int rebuttal) {
         if (accused.isEmpty()) {
             return List.of();
@@ -144,8 +145,8 @@ public final class Hearsay {
         return cut.map(it -> it.leaving(lost)).orElse(List.copyOf(lost.keySet()));
     }
 
-    /// What should change with the next view: who has been accused for so many rounds leaves it,
-    /// and who wants to be in it joins.
+    /// The view change that this member proposes: remove the members with expired accusations, and
+    /// add those that asked to join.
     public Change wanted(long round, int rebuttal) {
         if (accused.isEmpty() && joining.isEmpty()) {
             return Change.NONE;
@@ -153,7 +154,8 @@ public final class Hearsay {
         return new Change(lost(round, rebuttal), List.copyOf(joining.values()));
     }
 
-    /// What more than half of those who decide have agreed on, in one round so many rounds ago.
+    /// The change for which a committee majority voted in one round, at least `finalise` rounds
+    /// ago.
     public Optional<Change> decided(long round, int finalise) {
         int needed = view.committee(committee).size() / 2 + 1;
         for (var ballot : votes.headMap(round - finalise, true).values()) {
@@ -167,7 +169,7 @@ public final class Hearsay {
         return Optional.empty();
     }
 
-    /// There is another view.
+    /// Moves to a new view, and drops the state that the view makes obsolete.
     public void follow(MembershipView next) {
         view = next;
         votes.clear();
@@ -181,7 +183,7 @@ public final class Hearsay {
                         next.contains(join.member()) && next.change().joined().contains(join));
     }
 
-    /// The node has crashed: all but the view is gone.
+    /// Clears everything but the view, after a crash.
     public void forget() {
         notes.clear();
         accused.clear();

@@ -2,7 +2,8 @@ package io.faultline.model.membership;
 
 import java.util.Arrays;
 
-/// When a member last heard from each of all members, by its own clock.
+/// The time at which one member last heard from each member, on its own clock. Used for heartbeat
+/// timeouts and quorum checks.
 public final class LastHeard {
 
     private final long[] times;
@@ -11,7 +12,7 @@ public final class LastHeard {
         times = new long[members];
     }
 
-    /// All members count as heard, which gives them time.
+    /// Marks every member as heard now, which restarts all timeouts.
     public void all(long now) {
         Arrays.fill(times, now);
     }
@@ -20,17 +21,17 @@ public final class LastHeard {
         times[member] = now;
     }
 
-    /// When a member was heard.
+    /// When a member was last heard.
     public long of(int member) {
         return times[member];
     }
 
-    /// How many members have not been silent for longer than that.
+    /// Counts the members heard within the given time.
     public int within(long silence, long now) {
         return (int) Arrays.stream(times).filter(last -> now - last <= silence).count();
     }
 
-    /// How long ago so many members had been heard.
+    /// The shortest period up to now in which the given number of members were heard.
     public long since(int members, long now) {
         var sorted = times.clone();
         Arrays.sort(sorted);

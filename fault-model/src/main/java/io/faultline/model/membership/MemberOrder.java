@@ -2,10 +2,10 @@ package io.faultline.model.membership;
 
 import java.util.BitSet;
 
-/// Which member of a view comes first.
+/// A deterministic rule that picks the first member of a membership view, which becomes its leader.
 public enum MemberOrder {
-    /// The one whose hash with the number of the view is the smallest, and of equal ones the
-    /// lowest. So each member comes first in its share of the views.
+    /// The member with the smallest hash of its index and the view number; ties go to the lowest
+    /// index. This spreads leadership evenly over the members.
     RING_HASH {
         @Override
         public int first(BitSet members, long view) {
@@ -23,7 +23,7 @@ public enum MemberOrder {
             return first;
         }
     },
-    /// The lowest one.
+    /// The member with the lowest index.
     SORTED_ID {
         @Override
         public int first(BitSet members, long view) {
@@ -31,9 +31,8 @@ public enum MemberOrder {
         }
     };
 
-    /// The first of some members.
+    /// Returns the first member, or -1 if there is none.
     ///
-    /// @param view the number of the view that they are
-    /// @return -1 if there are none
+    /// @param view the number of the view
     public abstract int first(BitSet members, long view);
 }

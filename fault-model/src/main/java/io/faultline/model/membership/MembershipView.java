@@ -9,10 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/// The members of which a group consists at a time, as all of them agree.
+/// A numbered, agreed set of group members, as in virtual synchrony. Each view is derived from its
+/// predecessor by a [Change].
 ///
-/// Views are numbered; each makes the next one. What follows from a view, such as who leads, is the
-/// same for every member without a word between them.
+/// The leader and the committee are functions of the sequence of views, so all members compute the
+/// same ones without communication.
 public final class MembershipView {
 
     private final long number;
@@ -22,9 +23,9 @@ public final class MembershipView {
     private List<Integer> committee = List.of();
     private MembershipView next;
 
-    /// Who leads.
+    /// The leader of a view.
     ///
-    /// @param since the number of the view from which on the member has led in every one
+    /// @param since the first of the consecutive views that this member has led
     public record Lead(int member, long since) {}
 
     private MembershipView(long number, BitSet members, Change change) {
@@ -33,7 +34,7 @@ public final class MembershipView {
         this.change = change;
     }
 
-    /// The first view of a group: the members 0, 1, … are in it.
+    /// Creates view 1, which contains the members 0 to `size - 1`.
     public static MembershipView first(int size) {
         var members = new BitSet(size);
         members.set(0, size);
@@ -44,7 +45,7 @@ public final class MembershipView {
         return first;
     }
 
-    /// The view that follows from this one by a change. Who is no member cannot leave.
+    /// Returns the successor view after a change. Removing a non-member has no effect.
     public MembershipView next(Change change) {
         if (next == null || !next.change.equals(change)) {
             next = changed(change);
@@ -66,12 +67,12 @@ public final class MembershipView {
         return changed;
     }
 
-    /// How many views there have been, this one included.
+    /// The sequence number of this view, from 1.
     public long number() {
         return number;
     }
 
-    /// How it differs from the one before it.
+    /// The difference from the previous view.
     public Change change() {
         return change;
     }
@@ -84,25 +85,25 @@ public final class MembershipView {
         return members.get(member);
     }
 
-    /// Its members, in order.
+    /// The members, in ascending order.
     public IntStream members() {
         return members.stream();
     }
 
-    /// Those of its members that another one does not have, in order.
+    /// The members that are missing from another view, in ascending order.
     public IntStream without(MembershipView other) {
         var rest = (BitSet) members.clone();
         rest.andNot(other.members);
         return rest.stream();
     }
 
-    /// The first member in an order; -1 if the view is empty.
+    /// The leader under an order; its member is -1 if the view is empty.
     public Lead lead(MemberOrder order) {
         return leads.get(order);
     }
 
-    /// Those who decide for all: as many members as asked for, or all if there are fewer, whose
-    /// hashes with the number of the view are the smallest.
+    /// Returns the voting committee: up to `most` members, those with the smallest hashes of their
+    /// index and the view number.
     public List<Integer> committee(int most) {
         if (committee.size() != Math.min(most, size())) {
             var all = new ArrayList<Integer>(size());
@@ -118,8 +119,8 @@ public final class MembershipView {
         return committee;
     }
 
-    /// Whether it takes the place of another one: it comes later; or, should two have the same
-    /// number since members disagreed, it has more members, or else the lower ones.
+    /// Whether this view supersedes another. The higher number wins; between conflicting views of
+    /// one number, the larger wins, and then the one with the lower members.
     public boolean isAfter(MembershipView other) {
         if (number != other.number || members.equals(other.members)) {
             return number > other.number;

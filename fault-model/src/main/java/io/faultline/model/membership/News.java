@@ -1,32 +1,32 @@
 package io.faultline.model.membership;
 
-/// What members pass on to each other. The member whose news it is has signed it, so that no other
-/// can make it up.
+/// An event that members gossip in the Fireflies-style membership protocol: an accusation, a
+/// rebuttal, a join request or a vote. Events are modelled as signed, so they cannot be forged.
 public sealed interface News {
 
-    /// The member that it is about.
+    /// The member that the event is about.
     int member();
 
-    /// A member does not answer the one that watches it on a ring.
+    /// Reports that a member does not respond to its monitor on a ring.
     ///
-    /// @param note the last that was heard of the member
-    /// @param round in which it was accused
+    /// @param note the number of the accused member's latest known note
+    /// @param round the round of the accusation
     record Accusation(int member, int by, int ring, long note, long round) implements News {}
 
-    /// A member contradicts those who accuse it.
+    /// A member's rebuttal of the accusations against it.
     ///
-    /// @param number counts what it says of itself
-    /// @param disabled the rings, as bits, on which it cannot be accused until the next view
+    /// @param number the sequence number of the member's notes
+    /// @param disabled a bit mask of the rings on which it cannot be accused until the next view
     record Note(int member, long number, long disabled) implements News {}
 
-    /// A member wants to be in the next view.
+    /// A request to join the next view.
     ///
-    /// @param note as that of a [Note]
+    /// @param note a sequence number, shared with [Note]
     record Join(int member, long note) implements News {}
 
-    /// One of those who decide says what the next view should be.
+    /// A committee member's vote for the next view change.
     ///
-    /// @param view the number of the one that it would follow
-    /// @param round in which it was said; only votes of one round count together
+    /// @param view the number of the current view
+    /// @param round the round of the vote; only votes of the same round count together
     record Vote(int member, long view, long round, Change change) implements News {}
 }

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// A question to those who decide for all, as the member sees it that has asked.
+/// The tally of a committee's votes on one proposal, kept by the proposer.
 ///
-/// Each of them has one vote, the first that comes. Votes of others, or from another view, do not
-/// count.
+/// Only the first vote of each committee member counts. Votes from other members or from another
+/// view are ignored.
 public final class Poll {
 
     private final long view;
@@ -17,9 +17,9 @@ public final class Poll {
     private final Set<Integer> voters = new HashSet<>(); // counted, never iterated
     private int yes;
 
-    /// @param view the number of the view in which it is asked
-    /// @param committee who decides
-    /// @param needed how many equal votes are a decision
+    /// @param view the number of the view in which the proposal was made
+    /// @param committee the members that may vote
+    /// @param needed how many equal votes decide
     public Poll(long view, List<Integer> committee, int needed) {
         this.view = view;
         this.committee = committee;
@@ -28,7 +28,7 @@ public final class Poll {
 
     /// Counts a vote.
     ///
-    /// @return the decision, if it is made with this vote or was before
+    /// @return the decision, if one has been reached
     public Optional<Boolean> vote(int member, long view, boolean isYes) {
         if (view == this.view && committee.contains(member) && voters.add(member)) {
             yes += isYes ? 1 : 0;
@@ -36,7 +36,7 @@ public final class Poll {
         return decision();
     }
 
-    /// What was decided, if anything was.
+    /// The decision, if one has been reached.
     public Optional<Boolean> decision() {
         if (yes >= needed) {
             return Optional.of(true);
@@ -44,12 +44,12 @@ public final class Poll {
         return voters.size() - yes >= needed ? Optional.of(false) : Optional.empty();
     }
 
-    /// How many votes count.
+    /// The number of valid votes.
     public int votes() {
         return voters.size();
     }
 
-    /// The number of the view in which it is asked.
+    /// The number of the view in which the proposal was made.
     public long view() {
         return view;
     }

@@ -4,20 +4,21 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.stream.IntStream;
 
-/// Rings on which all who may be members have their places, each in an order of its own. On each
-/// ring a member watches the next one that is in the view.
+/// The monitoring topology of the Fireflies membership protocol: several rings, each a different
+/// pseudorandom permutation of all possible members. On each ring, a member monitors its successor
+/// in the current view.
 ///
-/// With 2t + 1 rings a member has so many who watch it, of whom t may fail or lie.
+/// With 2t + 1 rings, a member has that many monitors, of which t may fail or lie.
 ///
-/// So do members of [Delos](https://github.com/Hellblazer/Delos/blob/main/fireflies/README.md),
-/// which follows _Fireflies: A Secure and Scalable Membership and Gossip Service_.
+/// Follows [Delos](https://github.com/Hellblazer/Delos/blob/main/fireflies/README.md), which is
+/// based on _Fireflies: A Secure and Scalable Membership and Gossip Service_.
 public final class Rings {
 
     private final int[][] members;
     private final int[][] places;
 
-    /// @param size how many have places
-    /// @param seed from which their places follow
+    /// @param size the number of possible members
+    /// @param seed determines the permutations
     public Rings(int size, int rings, long seed) {
         members = new int[rings][];
         places = new int[rings][size];
@@ -35,21 +36,17 @@ public final class Rings {
         }
     }
 
-    /// How many rings there are.
+    /// The number of rings.
     public int count() {
         return members.length;
     }
 
-    /// Whom a member watches on a ring: the next one after its place that is in the view.
-    ///
-    /// @return -1 if no other is
+    /// Returns the member that `by` monitors on a ring, or -1 if the view has no other member.
     public int watched(int ring, int by, MembershipView view) {
         return next(ring, by, view, 1);
     }
 
-    /// Who watches a member on a ring.
-    ///
-    /// @return -1 if no other is in the view
+    /// Returns the monitor of a member on a ring, or -1 if the view has no other member.
     public int watcher(int ring, int member, MembershipView view) {
         return next(ring, member, view, members[ring].length - 1);
     }

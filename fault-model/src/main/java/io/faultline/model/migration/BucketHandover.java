@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// A bucket that its owner is handing over. What is proposed and whether it is decided is written
-/// down; who has answered is not.
+/// The owner's record of one outgoing bucket migration. The proposal and the commit decision are
+/// durable; the set of awaited responses is lost in a crash.
 final class BucketHandover {
 
     final Proposal proposal;
@@ -20,12 +20,12 @@ final class BucketHandover {
     final SortedSet<PartitionId> awaited = new TreeSet<>();
     boolean isBeingDecided;
 
-    /// Whether silence means that it has arrived.
+    /// Whether a timeout counts as success.
     boolean isAssumedDone;
 
     Optional<Timer> patience = Optional.empty();
 
-    /// @param since when it was asked for, in nanoseconds of virtual time
+    /// @param since when the migration was requested, in nanoseconds of virtual time
     BucketHandover(Proposal proposal, long since) {
         this.proposal = proposal;
         this.since = since;
@@ -40,7 +40,7 @@ final class BucketHandover {
         return proposal.bucket().owner();
     }
 
-    /// Every other partition that will have a part in the bucket has to answer.
+    /// Awaits a response from every other shard that will own or replicate the bucket.
     void awaitAll() {
         proposal.bucket()
                 .parties()

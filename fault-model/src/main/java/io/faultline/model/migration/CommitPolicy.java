@@ -2,7 +2,8 @@ package io.faultline.model.migration;
 
 import io.faultline.model.Definition;
 
-/// In which order partitions hand a bucket over, and what an owner concludes from silence.
+/// The protocol by which shards transfer ownership of a bucket, which determines how the owner
+/// handles a timeout.
 public enum CommitPolicy {
     /// Mohan, Lindsay and Obermarck, *Transaction management in the R\* distributed database
     /// management system*, ACM TODS 1986.

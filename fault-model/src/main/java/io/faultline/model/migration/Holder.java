@@ -40,11 +40,11 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Stores buckets for a partition and serves its own. It hands them over to others, and takes over
-/// what others hand over, without asking a controller.
+/// The actor that stores and serves one shard's buckets, and migrates them directly to and from
+/// other shards. It is both the coordinator and a participant of the [CommitPolicy] protocol.
 ///
-/// An owner decides alone, and a bucket never leaves it without its consent. So after a crash it
-/// serves at once what it has on its disk and has not handed over.
+/// Only the owner decides to give up a bucket. After a crash it can therefore immediately serve
+/// every bucket on its disk that it has not handed over.
 @Entity
 public final class Holder extends Actor {
 
@@ -58,7 +58,7 @@ public final class Holder extends Actor {
     private long proposed;
     private long told;
 
-    /// @param all those that hold buckets, in order of rank, once the run begins
+    /// @param all the holders of all shards, in rank order; complete by the start of the run
     Holder(
             Partition partition,
             Migration settings,
@@ -74,19 +74,19 @@ public final class Holder extends Actor {
         shelf.owned().forEach(bucket -> served.put(bucket.id(), bucket.epoch()));
     }
 
-    /// The partition that it stores buckets for.
+    /// The shard whose buckets this actor stores.
     @NonEvent
     public PartitionId id() {
         return id;
     }
 
-    /// What it has on its disk.
+    /// The durable state.
     @NonEvent
     Shelf shelf() {
         return shelf;
     }
 
-    /// Says which buckets the partition owns at the start.
+    /// Records the initial placement of the shard's buckets in the trace.
     @NonEvent
     public void place() {
         for (var bucket : shelf.owned()) {
@@ -94,12 +94,12 @@ public final class Holder extends Actor {
         }
     }
 
-    /// Begins to hand buckets over by itself, if it is to.
+    /// Starts the periodic random migrations, if they are configured.
     public void start() {
         awaitNext();
     }
 
-    // What it is asked for.
+    // Migration requests.
 
     private void awaitNext() {
         settings.every()
@@ -109,7 +109,7 @@ public final class Holder extends Actor {
                 });
     }
 
-    /// It is time to hand some bucket over to some other partition.
+    /// Migrates a random bucket to a random other shard.
     private void handSomethingOver() {
         var free = served.keySet().stream().filter(bucket -> !shelf.isLocked(bucket)).toList();
         if (!free.isEmpty() && all.size() > 1 && !host().isLeaving()) {
@@ -121,7 +121,7 @@ public final class Holder extends Actor {
         awaitNext();
     }
 
-    /// The partition is asked to hand a bucket over to another.
+    /// Handles a request to migrate a bucket to another shard.
     public void migrate(int bucket, PartitionId to) {
         if (host().isUp()) {
             handOver(bucket, to);
@@ -134,7 +134,7 @@ public final class Holder extends Actor {
         lock(new Request(bucket, to, Kronos.currentTime(), 0));
     }
 
-    /// What was asked for, and how often it has found the bucket locked.
+    /// A migration request, and how often it has found the bucket locked.
     record Request(int bucket, PartitionId to, long since, int refusals) {}
 
     private void lock(Request request) {
@@ -165,7 +165,7 @@ public final class Holder extends Actor {
         Kronos.observe(new MigrationRefused(bucket, id, to, cause));
     }
 
-    // Handing over.
+    // Outgoing migrations.
 
     private void begin(Bucket bucket, Request request) {
         var to = request.to;
@@ -182,14 +182,15 @@ public final class Holder extends Actor {
         }
     }
 
-    /// The former owner keeps a replica in exchange for that of the new one.
+    /// The bucket after the migration. If the new owner held a replica, the old owner holds it now.
     private Bucket handedOver(Bucket bucket, PartitionId to) {
         var replicas = bucket.replicas().stream().map(it -> it.equals(to) ? id : it).toList();
         return new Bucket(
                 bucket.id(), bucket.entities(), after(bucket), to, replicas, Optional.empty());
     }
 
-    /// Where a bucket can have two owners, each has epochs of its own, and proposes none twice.
+    /// Chooses the next epoch. If the policy allows two owners at once, each shard uses its own
+    /// residue class of epochs, and never proposes one twice.
     private long after(Bucket bucket) {
         if (settings.policy() == CommitPolicy.PRESUMED_ABORT) {
             return bucket.epoch() + 1;
@@ -219,7 +220,7 @@ public final class Holder extends Actor {
                 Optional.of(whileUp(nanos, Turn.TIMER.of(id), () -> this.waitedEnough(number)));
     }
 
-    /// Not all have answered in time.
+    /// Handles a timeout while waiting for the participants.
     public void waitedEnough(long number) {
         var handover = shelf.handovers.get(number);
         if (handover.isAssumedDone) {
@@ -245,7 +246,7 @@ public final class Holder extends Actor {
         }
     }
 
-    /// The decision is written down.
+    /// Continues after the commit decision is persisted.
     private void decided(long number) {
         var handover = shelf.handovers.get(number);
         Kronos.observe(new MigrationCommitted(handover.bucket().id(), id, handover.to(), number));
@@ -303,7 +304,7 @@ public final class Holder extends Actor {
         stopIfItHasTo();
     }
 
-    // Taking over.
+    // Incoming migrations.
 
     @Override
     protected void handle(Message message) {
@@ -330,7 +331,7 @@ public final class Holder extends Actor {
         host().work(nanos, Turn.DELIVERY.of(id), whileUp(() -> prepared(proposal)));
     }
 
-    /// It has a copy of the bucket, and a promise is written down.
+    /// Votes yes, after the bucket's copy and the vote are persisted.
     private void prepared(Proposal proposal) {
         var bucket = proposal.bucket();
         if (shelf.isKnown(bucket)) {
@@ -359,7 +360,7 @@ public final class Holder extends Actor {
                                 () -> this.inquire(pledge)));
     }
 
-    /// The partition has promised something, and still does not know what has come of it.
+    /// Asks the owner for the outcome of a migration that is still in doubt.
     public void inquire(Pledge pledge) {
         ask(pledge);
     }
@@ -370,7 +371,7 @@ public final class Holder extends Actor {
         awaitOutcome(pledge);
     }
 
-    /// What an owner has no record of was aborted.
+    /// Responds to an inquiry. A migration without a record is presumed aborted.
     private void answer(PartitionId by, Proposal proposal) {
         var handover = shelf.handovers.get(proposal.number());
         if (handover == null) {
@@ -418,7 +419,7 @@ public final class Holder extends Actor {
 
     // Serving.
 
-    /// Serves what the partition owns, and nothing else.
+    /// Serves exactly the buckets that the shard owns.
     private void serve() {
         var owned = shelf.owned();
         for (int bucket : List.copyOf(served.keySet())) {
@@ -436,7 +437,7 @@ public final class Holder extends Actor {
         send(partition, new Message.Assign(id, entities, ++told));
     }
 
-    // What becomes of its node.
+    // Node lifecycle.
 
     @Override
     @NonEvent
@@ -451,7 +452,7 @@ public final class Holder extends Actor {
         shelf.clear();
     }
 
-    /// It has handed over what it was about to.
+    /// Whether no outgoing migration is in progress.
     @Override
     @NonEvent
     public boolean isAtRest() {
@@ -464,9 +465,8 @@ public final class Holder extends Actor {
         }
     }
 
-    /// What it had decided it tells again, and what it had not is off. Who lets go of a bucket
-    /// before the others have it waits once more for an answer, and then can only assume that it
-    /// has arrived.
+    /// Resends committed decisions, and aborts undecided migrations. With the one-phase policy, the
+    /// owner waits for one more timeout and then assumes that the bucket has arrived.
     @Override
     @NonEvent
     public void nodeRestarted() {

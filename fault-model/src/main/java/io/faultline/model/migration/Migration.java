@@ -14,7 +14,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Optional;
 
-/// Partitions hand buckets over to each other, and no controller moves any.
+/// Settings for decentralised bucket migration, in which shards transfer buckets directly to each
+/// other and the coordinator moves none. Installs a [Holder] for each shard.
 public record Migration(
         @Setting(
                         value =
@@ -69,10 +70,9 @@ public record Migration(
         }
     }
 
-    /// The part of the protocol that it is.
+    /// Returns the part that installs this protocol.
     ///
-    /// @param spread over how many partitions the replicas of one partition's buckets are dealt;
-    ///   over all if left out
+    /// @param spread the number of shards over which one shard's replicas are spread; default: all
     public Part over(Optional<Integer> spread) {
         return context -> install(context, spread);
     }

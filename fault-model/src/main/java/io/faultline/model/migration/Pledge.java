@@ -5,21 +5,22 @@ import io.faultline.model.network.MigrationMessage.Proposal;
 
 import java.util.Optional;
 
-/// What a partition has promised to an owner, whose decision it awaits.
+/// A participant's record of a bucket migration for which it has voted yes in two-phase commit. The
+/// migration is in doubt until the owner's decision arrives.
 final class Pledge {
 
     final Proposal proposal;
     final long since;
     Optional<Timer> inquiry = Optional.empty();
 
-    /// @param since in nanoseconds of virtual time
+    /// @param since the time of the vote, in nanoseconds of virtual time
     Pledge(Proposal proposal, long since) {
         this.proposal = proposal;
         this.since = since;
     }
 
-    /// Whether the owner has proposed something else for the same epoch since, so that nothing has
-    /// come of this. What is proposed for a later epoch says nothing: this may have been decided.
+    /// Whether the owner has made a newer proposal for the same epoch, which implies that this one
+    /// was aborted. A proposal for a later epoch implies nothing: this one may have committed.
     boolean isOvertakenBy(Proposal other) {
         return other.owner().equals(proposal.owner())
                 && other.bucket().epoch() == proposal.bucket().epoch()

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// What a partition has on its disk: copies of buckets, and what it has written down about handing
-/// them over. It outlives a crash.
+/// The durable state of one shard's [Holder]: its copies of buckets, and its records of incoming
+/// and outgoing migrations. It survives a crash.
 final class Shelf {
 
     private final PartitionId id;
@@ -21,13 +21,13 @@ final class Shelf {
     private final Map<Integer, Long> epochs = new HashMap<>(); // never iterated
     private final Map<Integer, Gift> gifts = new HashMap<>(); // never iterated
 
-    /// What it has promised, by bucket.
+    /// The prepared incoming migrations, by bucket.
     final SortedMap<Integer, Pledge> pledges = new TreeMap<>();
 
-    /// What it is handing over, by number.
+    /// The outgoing migrations, by proposal number.
     final SortedMap<Long, BucketHandover> handovers = new TreeMap<>();
 
-    /// What was handed over last.
+    /// The last completed migration of a bucket, kept to recognise duplicate requests.
     private record Gift(PartitionId to, long at) {}
 
     Shelf(PartitionId id, List<Bucket> buckets, Copies copies) {
@@ -36,7 +36,7 @@ final class Shelf {
         buckets.forEach(this::store);
     }
 
-    /// Has a bucket from now on, as it was decided.
+    /// Stores a committed version of a bucket.
     void store(Bucket bucket) {
         if (!hasCopy(bucket.id())) {
             copies.add(bucket.id());
@@ -45,9 +45,9 @@ final class Shelf {
         epochs.put(bucket.id(), bucket.epoch());
     }
 
-    /// Has a copy of a bucket, of which it is not known yet what will become.
+    /// Stores the copy of a bucket for a prepared migration.
     ///
-    /// @return whether it had none
+    /// @return whether the shard had no copy before
     boolean promise(Pledge pledge) {
         int bucket = pledge.proposal.bucket().id();
         boolean isNew = !hasCopy(bucket);
@@ -58,7 +58,7 @@ final class Shelf {
         return isNew;
     }
 
-    /// Is no longer bound by a promise, and does without a copy that it has only for that.
+    /// Removes a prepared migration, and the copy if it was kept only for that migration.
     void release(Pledge pledge) {
         pledge.forgetTimer();
         int bucket = pledge.proposal.bucket().id();
@@ -68,9 +68,9 @@ final class Shelf {
         }
     }
 
-    /// A bucket was handed over, and all know it. Nothing changes if it has come back since.
+    /// Completes an outgoing migration. The stored bucket is unchanged if it has since come back.
     ///
-    /// @param at by the clock of the node
+    /// @param at the time on the node's clock
     void given(BucketHandover handover, long at) {
         var bucket = handover.bucket();
         handovers.remove(handover.proposal.number());
@@ -88,8 +88,7 @@ final class Shelf {
         }
     }
 
-    /// Whether the last time that a bucket was handed over it went to that partition, less than
-    /// `span` ago.
+    /// Whether the bucket's last migration went to the given shard, less than `span` ago.
     boolean hasGiven(int bucket, PartitionId to, long now, long span) {
         var gift = gifts.get(bucket);
         return gift != null && gift.to.equals(to) && now - gift.at < span;
@@ -99,8 +98,7 @@ final class Shelf {
         return Optional.ofNullable(stored.get(bucket));
     }
 
-    /// The buckets that it owns, in order of number. One that it has decided to hand over is no
-    /// longer its own.
+    /// The buckets that the shard owns, by number, without those committed to another owner.
     List<Bucket> owned() {
         return stored.values().stream().filter(this::isOwn).toList();
     }
@@ -114,12 +112,12 @@ final class Shelf {
                                         && handover.bucket().epoch() > bucket.epoch());
     }
 
-    /// Whether a bucket is being handed over.
+    /// Whether a bucket has an outgoing migration in progress.
     boolean isLocked(int bucket) {
         return handovers.values().stream().anyMatch(it -> it.bucket().id() == bucket);
     }
 
-    /// Whether it knows what was decided about a bucket, or something later.
+    /// Whether this epoch of the bucket, or a later one, has already been stored.
     boolean isKnown(Bucket decided) {
         return epochs.getOrDefault(decided.id(), 0L) >= decided.epoch();
     }
@@ -128,7 +126,7 @@ final class Shelf {
         return stored.containsKey(bucket) || pledges.containsKey(bucket);
     }
 
-    /// The disk is lost.
+    /// Erases everything, when the disk is lost.
     void clear() {
         var all = new TreeMap<Integer, Object>(stored);
         all.putAll(pledges);

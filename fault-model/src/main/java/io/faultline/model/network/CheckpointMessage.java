@@ -2,18 +2,17 @@ package io.faultline.model.network;
 
 import io.faultline.model.cluster.PartitionId;
 
-/// What a controller and those who write checkpoints tell each other.
+/// The messages with which the coordinator has a shard restore its state from a checkpoint.
 public sealed interface CheckpointMessage extends Message {
 
-    /// `partition` is to have its state again, and to answer.
+    /// Asks a shard to restore its state.
     ///
-    /// @param number counts what the controller has asked for, so that an answer to what it asked
-    ///   before is told apart
+    /// @param number the sequence number of the request, which identifies stale responses
     record Restore(PartitionId partition, long number) implements CheckpointMessage {}
 
-    /// `partition` has its state again, or cannot have it.
+    /// Reports whether the shard has restored its state.
     ///
-    /// @param number that of the question
+    /// @param number the sequence number of the request
     record Restored(PartitionId partition, long number, boolean succeeded)
             implements CheckpointMessage {}
 }

@@ -4,10 +4,10 @@ import io.faultline.kernel.entity.Kronos;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.cluster.Work;
 
-/// What clients and partitions tell each other.
+/// The requests and responses between simulated workload clients and shards.
 public sealed interface ClientMessage extends Message {
 
-    /// When the client gives up what the message is about, in nanoseconds of virtual time.
+    /// When the client gives up on the request, in nanoseconds of virtual time.
     long deadline();
 
     /// A client that gives up closes the connection.
@@ -16,11 +16,11 @@ public sealed interface ClientMessage extends Message {
         return Kronos.currentTime() < deadline();
     }
 
-    /// A client asks `partition` for an operation.
+    /// A client's request for an operation.
     ///
-    /// @param client where the answer is to go
-    /// @param number counts the requests of the clients of a partition
-    /// @param attempt how often the client has asked, this time included
+    /// @param client the address for the response
+    /// @param number the sequence number among the requests to this shard
+    /// @param attempt the number of this attempt, from 1
     /// @param sentAt nanoseconds of virtual time
     record Request(
             PartitionId partition,
@@ -32,9 +32,9 @@ public sealed interface ClientMessage extends Message {
             long deadline)
             implements ClientMessage {}
 
-    /// The partition answers.
+    /// A shard's response.
     ///
-    /// @param served whether it has done what the client asked for; if not, it refuses
+    /// @param served whether the shard executed the operation; false if it rejected it
     record Answer(Request request, boolean served) implements ClientMessage {
         @Override
         public PartitionId partition() {

@@ -4,12 +4,13 @@ import io.faultline.model.cluster.PartitionId;
 
 import java.util.List;
 
-/// What watchers ask partitions, and how the answer finds its way back.
+/// The direct and indirect probes that a failure detector sends to shards. A probe carries its
+/// return path, so that the response can be relayed back.
 ///
-/// All go by the kind of heartbeats, of which they take the place.
+/// Faults treat all of these messages as heartbeats.
 public sealed interface DetectorMessage extends Message {
 
-    /// Something to be sent on.
+    /// A message and its next hop.
     record Parcel(Endpoint to, Message message) {}
 
     @Override
@@ -17,16 +18,16 @@ public sealed interface DetectorMessage extends Message {
         return MessageKind.HEARTBEAT;
     }
 
-    /// What the partition that gets it sends on.
+    /// The message that the receiving shard sends in turn.
     ///
-    /// @param partition as an address of messages
+    /// @param partition the address of the receiving shard
     Parcel next(Endpoint partition);
 
-    /// Is `partition` alive?
+    /// A probe of whether a shard is alive.
     ///
-    /// @param back through whom the answer goes, the one who asked last
-    /// @param number counts what was asked
-    /// @param asked when, in nanoseconds by the clock of the one who asked
+    /// @param back the return path, which ends with the original prober
+    /// @param number the sequence number of the probe
+    /// @param asked the send time, in nanoseconds on the prober's clock
     record Question(PartitionId partition, List<Endpoint> back, long number, long asked)
             implements DetectorMessage {
         @Override
@@ -34,15 +35,15 @@ public sealed interface DetectorMessage extends Message {
             return homewards(partition, back, new NumberedHeartbeat(partition, number, asked));
         }
 
-        /// What its machine answers if nothing runs there that could.
+        /// The machine's response when the shard's process is not running.
         public Parcel refusal() {
             return homewards(partition, back, new Refused(partition, number));
         }
     }
 
-    /// Another partition is to ask whether `partition` is alive.
+    /// Asks another shard to probe `partition` indirectly.
     ///
-    /// @param there that partition
+    /// @param there the address of the shard to probe
     record Favour(PartitionId partition, Endpoint there, Endpoint asker, long number, long asked)
             implements DetectorMessage {
         @Override
@@ -51,7 +52,7 @@ public sealed interface DetectorMessage extends Message {
         }
     }
 
-    /// `partition` has answered, which is to be passed on.
+    /// A probe response that is being relayed along the return path.
     record Relayed(PartitionId partition, List<Endpoint> back, Message answer)
             implements DetectorMessage {
         @Override

@@ -4,9 +4,9 @@ import io.faultline.model.cluster.PartitionId;
 
 import java.util.List;
 
-/// What members tell each other who spread heartbeats.
+/// The messages of the gossip failure detector, with which members exchange heartbeat counters.
 ///
-/// Members go by numbers. `partition` is the one to whose member it is said.
+/// Members are identified by index. `partition` is the shard of the receiving member.
 public sealed interface GossipMessage extends Message {
 
     @Override
@@ -14,11 +14,11 @@ public sealed interface GossipMessage extends Message {
         return MessageKind.HEARTBEAT;
     }
 
-    /// A heartbeat.
+    /// A heartbeat counter.
     ///
-    /// @param member whose it is
-    /// @param incarnation of its node
-    /// @param number counts its heartbeats since the node started; 0 if there was none
+    /// @param member the member that it belongs to
+    /// @param incarnation the incarnation of the member's node
+    /// @param number the heartbeats since the node started; 0 if there was none
     record Beat(int member, int incarnation, long number) {
 
         public boolean isNewerThan(Beat other) {
@@ -27,15 +27,15 @@ public sealed interface GossipMessage extends Message {
         }
     }
 
-    /// Which are newer than these, and which of these are new to you?
+    /// Starts an exchange by listing the sender's counters.
     ///
-    /// @param newest the last heartbeat of each member that the sender has heard of
+    /// @param newest the latest heartbeat that the sender knows of each member
     record Digest(PartitionId partition, int from, List<Beat> newest) implements GossipMessage {}
 
-    /// These are newer, and those of some members are new to me.
+    /// Responds to a digest with newer counters, and requests those on which the sender is behind.
     record Reply(PartitionId partition, int from, List<Beat> newer, List<Integer> wanted)
             implements GossipMessage {}
 
-    /// Have you heard of these heartbeats?
+    /// Pushes heartbeat counters to the receiver.
     record News(PartitionId partition, List<Beat> beats) implements GossipMessage {}
 }

@@ -2,15 +2,15 @@ package io.faultline.model.network;
 
 import io.faultline.model.cluster.PartitionId;
 
-/// What partitions ask about jobs, and are told.
+/// The messages between the job scheduler and the shards that run its jobs.
 public sealed interface JobMessage extends Message {
 
-    /// `partition` is to do a job from now on.
+    /// Tells a shard to start a job.
     record Start(PartitionId partition, String job) implements JobMessage {}
 
-    /// `partition` is not to do a job, since another one does.
+    /// Tells a shard to stop a job that has been reassigned.
     record Stop(PartitionId partition, String job) implements JobMessage {}
 
-    /// `partition` has started again, and asks which jobs it is to do.
+    /// Asks for the jobs of a shard that has restarted.
     record Ask(PartitionId partition) implements JobMessage {}
 }

@@ -6,15 +6,14 @@ import io.faultline.model.cluster.PartitionId;
 import java.util.List;
 import java.util.SortedMap;
 
-/// What members tell each other, and a lock store, to find out who leads. Most are sent once: the
-/// protocols repeat themselves, and the network does not.
+/// The messages of the leader election protocols, between members and with the lease store. Most
+/// are unreliable: the protocol retries, and the network does not retransmit.
 public sealed interface LeadershipMessage extends Message {
 
-    /// The member that sends it or that it is about.
+    /// The sender, or the member that the message is about.
     NodeId member();
 
-    /// Members have no ranks among partitions. Of messages that arrive at one instant, those of the
-    /// first members come first.
+    /// Orders messages that arrive at the same instant by member index, since members have no rank.
     @Override
     default PartitionId partition() {
         var name = member().name();
@@ -22,114 +21,114 @@ public sealed interface LeadershipMessage extends Message {
         return new PartitionId(isNumbered ? Integer.parseInt(name.substring(1)) : 0);
     }
 
-    /// A member asks for a vote.
+    /// A candidate's request for a vote.
     ///
-    /// @param trial whether it only asks if it would get it
+    /// @param trial whether this is a pre-vote
     record VoteRequest(NodeId member, long term, boolean trial) implements LeadershipMessage {}
 
-    /// A member answers a candidate.
+    /// The response to a vote request.
     ///
-    /// @param term the latest that it knows
-    /// @param asked the term for which it was asked
-    /// @param trial as in [VoteRequest]
+    /// @param term the voter's latest term
+    /// @param asked the term of the request
+    /// @param trial whether this is a pre-vote
     record Vote(NodeId member, long term, long asked, boolean trial, boolean granted)
             implements LeadershipMessage {}
 
-    /// A member leads.
+    /// A leader's heartbeat.
     record LeaderHeartbeat(NodeId member, long term) implements LeadershipMessage {}
 
-    /// A member has heard from a leader.
+    /// Acknowledges a leader's heartbeat.
     ///
-    /// @param term the latest that it knows
+    /// @param term the sender's latest term
     record LeaderAck(NodeId member, long term) implements LeadershipMessage {}
 
-    /// A leader adds an entry to the log, which says that it leads as well.
+    /// Replicates a log entry, and also counts as a heartbeat.
     ///
-    /// @param number counts its entries
+    /// @param number the sequence number among the leader's entries
     record LogEntry(NodeId member, long term, long number) implements LeadershipMessage {
 
-        /// It is said only once.
+        /// The protocol does not resend this message.
         @Override
         public boolean isReliable() {
             return true;
         }
     }
 
-    /// A member has stored an entry of a leader.
+    /// Acknowledges that a log entry is stored.
     record LogAck(NodeId member, long term, long number) implements LeadershipMessage {
 
-        /// It is said only once.
+        /// The protocol does not resend this message.
         @Override
         public boolean isReliable() {
             return true;
         }
     }
 
-    /// A member is there.
+    /// A heartbeat from one member to the others.
     ///
-    /// @param term the latest that it knows
-    /// @param leads whether it leads, in that term
+    /// @param term the sender's latest term
+    /// @param leads whether the sender leads in that term
     record MemberHeartbeat(NodeId member, long term, boolean leads) implements LeadershipMessage {}
 
-    /// A member leads, as its followers know already: they can answer to it from now on.
+    /// Announces that a leader has taken office, so that its followers can obey its coordinator.
     record LeaderAnnounced(NodeId member, long term) implements LeadershipMessage {
 
-        /// It is said only once.
+        /// The protocol does not resend this message.
         @Override
         public boolean isReliable() {
             return true;
         }
     }
 
-    /// A member wants to lead, and sends its number round a ring: the [algorithm of Chang and
+    /// A candidate's id on its way around the ring, in the [algorithm of Chang and
     /// Roberts](https://en.wikipedia.org/wiki/Chang_and_Roberts_algorithm).
     ///
-    /// @param view the number of the view whose leader it wants to be
+    /// @param view the number of the view that the election is for
     record Candidacy(NodeId member, long view) implements LeadershipMessage {}
 
-    /// So much runs on the node of a member.
+    /// Lists the units that run on a member's node.
     record Registration(NodeId member, List<String> units) implements LeadershipMessage {}
 
-    /// A leader says what runs where.
+    /// The leader's broadcast of what runs on each node.
     ///
-    /// @param number counts what it has sent
-    /// @param sent when that was, in nanoseconds by its clock
+    /// @param number the sequence number of the broadcast
+    /// @param sent the send time, in nanoseconds on the leader's clock
     record TopologyUpdate(
             NodeId member, long number, long sent, SortedMap<NodeId, List<String>> entries)
             implements LeadershipMessage {}
 
-    /// A member asks those who decide for all whether something shall be done.
+    /// Asks a committee member to vote on a proposal.
     ///
-    /// @param number counts what it has asked
-    /// @param view the number of the view in which they are to decide
-    /// @param isSound whether it should be done
+    /// @param number the sequence number among the proposer's proposals
+    /// @param view the number of the view in which the committee decides
+    /// @param isSound whether honest members vote for it
     record Proposal(NodeId member, long number, long view, boolean isSound)
             implements LeadershipMessage {}
 
-    /// One of them votes.
+    /// A committee member's vote.
     ///
-    /// @param number of the question
+    /// @param number the number of the proposal
     /// @param view as in [Proposal]
     record Ballot(NodeId member, long number, long view, boolean isYes)
             implements LeadershipMessage {}
 
-    /// A member asks for the lease, or wants to renew it.
+    /// Requests or renews the lease.
     ///
-    /// @param number counts what it asks, so that an answer is told from one that was overtaken
+    /// @param number the sequence number of the request, which identifies stale responses
     record LeaseRequest(NodeId member, long number) implements LeadershipMessage {}
 
-    /// A store says who has the lease.
+    /// The lease store's response.
     ///
-    /// @param member who has it
-    /// @param term counts those who have had it, so that their orders can be told apart
-    /// @param number of the question
+    /// @param member the current holder
+    /// @param term the fencing token, which increases with each new grant
+    /// @param number the number of the request
     record LeaseAnswer(NodeId member, long term, long number) implements LeadershipMessage {}
 
-    /// A new leader asks how things stand.
+    /// A new leader's request for a member's state.
     record StateRequest(NodeId member, long term) implements LeadershipMessage {}
 
-    /// A member tells a new leader what its partitions own, and what they hold replicas of.
+    /// Stands for a member's report to a new leader of what its shards own and replicate.
     ///
-    /// @param term in which it was asked
+    /// @param term the term of the request
     record StateReply(NodeId member, long term) implements LeadershipMessage {}
 }

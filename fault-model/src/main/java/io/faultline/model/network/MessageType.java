@@ -1,6 +1,7 @@
 package io.faultline.model.network;
 
-/// Messages that a fault can tell apart: those of a kind, or those of your own that have a name.
+/// A class of messages that a fault can select: a built-in message kind, or the custom messages
+/// with one name.
 public sealed interface MessageType permits MessageKind, OwnMessages {
 
     boolean includes(Message message);

@@ -3,38 +3,38 @@ package io.faultline.model.network;
 import io.faultline.model.cluster.Bucket;
 import io.faultline.model.cluster.PartitionId;
 
-/// What partitions tell each other to hand a bucket over in two-phase commit. All of it is sent
-/// once: the protocol repeats itself, and the network does not.
+/// The two-phase commit messages with which shards migrate a bucket. All are unreliable: the
+/// protocol retries, and the network does not retransmit. `partition` is the receiver.
 public sealed interface MigrationMessage extends Message {
 
-    /// What an owner proposes to those who have a part in a bucket afterwards.
+    /// A proposed migration, which the owner sends to the bucket's future owner and replicas.
     ///
-    /// @param owner who hands the bucket over
-    /// @param number counts what the owner has proposed
-    /// @param bucket as it is to be
+    /// @param owner the current owner
+    /// @param number the sequence number among the owner's proposals
+    /// @param bucket the bucket after the migration
     record Proposal(PartitionId owner, long number, Bucket bucket) {}
 
-    /// `partition` is to say whether it can take part.
+    /// Asks a participant to prepare and vote.
     record Prepare(PartitionId partition, Proposal proposal) implements MigrationMessage {}
 
-    /// Another partition has promised to `partition` to do what it decides.
+    /// A participant's yes vote.
     ///
-    /// @param number of the proposal
+    /// @param number the number of the proposal
     record Promise(PartitionId partition, PartitionId by, long number)
             implements MigrationMessage {}
 
-    /// `partition` is to do what was proposed.
+    /// Tells a participant to apply the migration.
     record Commit(PartitionId partition, Proposal proposal) implements MigrationMessage {}
 
-    /// Nothing comes of what was proposed to `partition`.
+    /// Tells a participant to discard the migration.
     record Abort(PartitionId partition, Proposal proposal) implements MigrationMessage {}
 
-    /// Another partition has done what `partition` had decided.
+    /// A participant's acknowledgement of a commit.
     ///
-    /// @param number of the proposal
+    /// @param number the number of the proposal
     record Done(PartitionId partition, PartitionId by, long number) implements MigrationMessage {}
 
-    /// Another partition asks `partition` what has come of its proposal.
+    /// A participant's request for the outcome of a migration that is in doubt.
     record Inquiry(PartitionId partition, PartitionId by, Proposal proposal)
             implements MigrationMessage {}
 }

@@ -7,17 +7,17 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Who takes part, as far as a peer knows. Views can be merged in any order, and as often as one
-/// likes: the result is the same (Shapiro, Preguiça, Baquero and Zawirski, *Conflict-free
+/// A peer's view of which peers belong to the network, as a state-based CRDT: merging is
+/// commutative, associative and idempotent (Shapiro, Preguiça, Baquero and Zawirski, *Conflict-free
 /// replicated data types*, SSS 2011).
 ///
-/// @param entries what is known of each peer, by its position in the cluster
+/// @param entries the state of each peer, by its index in the cluster
 public record NetworkView(SortedMap<Integer, Entry> entries) {
 
-    /// What is known of a peer.
+    /// The membership state of one peer.
     ///
-    /// @param version counts how often it has joined
-    /// @param isGone whether it has left since
+    /// @param version how many times the peer has joined
+    /// @param isGone whether it has left since it last joined
     public record Entry(long version, boolean isGone) {
 
         private Entry grow(Entry other) {
@@ -31,7 +31,7 @@ public record NetworkView(SortedMap<Integer, Entry> entries) {
         }
     }
 
-    /// What becomes of two views.
+    /// How two views are merged.
     public enum Merge {
         @Definition("a peer that has been seen is never removed")
         GROW_ONLY,
@@ -43,21 +43,21 @@ public record NetworkView(SortedMap<Integer, Entry> entries) {
         entries = Collections.unmodifiableSortedMap(new TreeMap<>(entries));
     }
 
-    /// A view in which these have joined once.
+    /// Creates a view in which each of the given peers has joined once.
     public static NetworkView of(BitSet peers) {
         var entries = new TreeMap<Integer, Entry>();
         peers.stream().forEach(peer -> entries.put(peer, new Entry(1, false)));
         return new NetworkView(entries);
     }
 
-    /// The same with another entry for a peer.
+    /// Returns a copy with one peer's entry replaced.
     public NetworkView with(int peer, Entry entry) {
         var changed = new TreeMap<>(entries);
         changed.put(peer, entry);
         return new NetworkView(changed);
     }
 
-    /// What either knows.
+    /// Returns the merge of both views.
     public NetworkView merge(NetworkView other, Merge how) {
         var all = new TreeMap<>(entries);
         other.entries.forEach((peer, entry) ->
@@ -68,7 +68,7 @@ public record NetworkView(SortedMap<Integer, Entry> entries) {
         return new NetworkView(all);
     }
 
-    /// Those who take part.
+    /// The peers that have joined and not left.
     public BitSet members() {
         var members = new BitSet();
         entries.forEach((peer, entry) -> members.set(peer, !entry.isGone));

@@ -3,24 +3,23 @@ package io.faultline.model.network;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The operations that a peer has done, one after the other. What they did is not in it, but who
-/// has added them when.
+/// An immutable, compact model of a peer's replicated log. It holds no operations, only the log's
+/// length and its epochs: the runs of operations that one peer appended.
 ///
-/// A peer never begins two epochs of the same number. So if two logs have an epoch in common, they
-/// have everything before it in common, too.
+/// A peer never starts two epochs with the same number, so two logs that share an epoch also share
+/// everything before it.
 ///
-/// @param epochs in order
-/// @param length how many operations there are
+/// @param epochs in log order
+/// @param length the number of operations
 public record OperationLog(List<Epoch> epochs, int length) {
 
-    /// No operation was done.
     public static final OperationLog EMPTY = new OperationLog(List.of(), 0);
 
-    /// Operations that one peer has added without a break.
+    /// A run of operations appended by one peer.
     ///
-    /// @param number higher than that of all epochs of which that peer knew
-    /// @param by the position of the peer in the cluster
-    /// @param from how many operations there were before
+    /// @param number higher than every epoch number that the peer knew
+    /// @param by the index of the peer in the cluster
+    /// @param from the number of earlier operations
     public record Epoch(long number, int by, int from) {}
 
     public OperationLog {
@@ -32,30 +31,30 @@ public record OperationLog(List<Epoch> epochs, int length) {
         return epochs.isEmpty() ? 0 : epochs.getLast().number();
     }
 
-    /// The same, and from now on a peer adds operations.
+    /// Returns this log with a new, empty epoch.
     public OperationLog begun(long number, int by) {
         var more = new ArrayList<>(epochs);
         more.add(new Epoch(number, by, length));
         return new OperationLog(more, length);
     }
 
-    /// The same with more operations of the last epoch.
+    /// Returns this log with more operations in its last epoch.
     public OperationLog longer(int operations) {
         return new OperationLog(epochs, length + operations);
     }
 
-    /// The first operations alone.
+    /// Returns a prefix of this log.
     public OperationLog first(int operations) {
         return new OperationLog(
                 epochs.stream().filter(epoch -> epoch.from() < operations).toList(), operations);
     }
 
-    /// How many operations come before the end of an epoch.
+    /// The length of the log at the end of the epoch with the given index.
     public int end(int epoch) {
         return epoch + 1 < epochs.size() ? epochs.get(epoch + 1).from() : length;
     }
 
-    /// How many operations are the same in both, from the first one on.
+    /// The length of the common prefix of both logs.
     public int common(OperationLog other) {
         for (int i = Math.min(epochs.size(), other.epochs.size()) - 1; i >= 0; i--) {
             if (epochs.get(i).equals(other.epochs.get(i))) {

@@ -2,9 +2,9 @@ package io.faultline.model.network;
 
 import io.faultline.model.network.Message.OwnMessage;
 
-/// The messages of your own that have one name.
+/// Selects the custom messages with a given name, so that a fault can target them.
 ///
-/// @param name what [OwnMessage#messageName] gives
+/// @param name the value of [OwnMessage#messageName]
 public record OwnMessages(String name) implements MessageType {
 
     @Override

@@ -2,52 +2,51 @@ package io.faultline.model.network;
 
 import io.faultline.model.cluster.PartitionId;
 
-/// What peers tell each other that look after themselves. All of it is sent once: the protocol
-/// repeats itself, and the network does not.
+/// The messages of the peer-to-peer recovery protocol, which has no coordinator. All are
+/// unreliable: the protocol retries, and the network does not retransmit.
 public sealed interface PeerMessage extends Message {
 
-    /// The peer that says it, by its position in the cluster.
+    /// The sender's index in the cluster.
     int peer();
 
-    /// Peers have no ranks among partitions. Of messages that arrive at one instant, those of the
-    /// first peers come first.
+    /// Orders messages that arrive at the same instant by peer index, since peers have no rank.
     @Override
     default PartitionId partition() {
         return new PartitionId(peer());
     }
 
-    /// A peer is there.
+    /// A peer's heartbeat.
     record PeerHeartbeat(int peer) implements PeerMessage {}
 
-    /// A peer wants to know whether another is there.
+    /// A probe of whether the receiver is alive.
     record PeerProbe(int peer) implements PeerMessage {}
 
-    /// A peer says who takes part, as far as it knows.
+    /// Gossips the sender's membership view.
     record PeerGossip(int peer, NetworkView view) implements PeerMessage {}
 
-    /// A peer says that another one cheats.
+    /// Accuses another peer of cheating.
     ///
-    /// @param number counts what the peer has said of others, so that this is told apart if it
-    ///   comes twice
+    /// @param number the sequence number among the sender's accusations, which identifies
+    ///   duplicates
     record PeerStrike(int peer, int accused, long number) implements PeerMessage {}
 
-    /// A peer has added an operation to the log.
+    /// Replicates a newly appended operation.
     ///
-    /// @param log with that operation at its end
+    /// @param log the sender's log, which ends with that operation
     record PeerOperation(int peer, OperationLog log) implements PeerMessage {}
 
-    /// A peer says what it has in its log.
+    /// Describes the sender's log, for comparison.
     ///
-    /// @param retreats how often it has gone back to a checkpoint
-    /// @param view who takes part, as far as it knows
-    /// @param asks whether it wants to know the same of the receiver
+    /// @param retreats how many times the sender has rolled back to a checkpoint
+    /// @param view the sender's membership view
+    /// @param asks whether the sender wants the receiver's summary in return
     record PeerSummary(int peer, OperationLog log, int retreats, NetworkView view, boolean asks)
             implements PeerMessage {}
 
-    /// A peer wants to have what another one has in its log.
+    /// Requests the receiver's log.
     record PeerLogRequest(int peer) implements PeerMessage {}
 
-    /// A peer sends what is in its log.
+    /// Transfers the sender's log.
     ///
     /// @param retreats as in [PeerSummary]
     record PeerLog(int peer, OperationLog log, int retreats) implements PeerMessage {}

@@ -6,16 +6,17 @@ import io.faultline.model.cluster.PartitionId;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/// What clients and partitions tell each other that have replicas of keys.
+/// The messages of the leaderless, quorum-replicated key-value store: reads and writes between
+/// clients and replicas, and anti-entropy between replicas.
 public sealed interface ReplicaMessage extends Message {
 
-    /// What a key was at a time.
+    /// A version of a key.
     ///
-    /// @param number counts what was written to the key; a higher one is newer
-    /// @param since when it was written, in nanoseconds of virtual time
+    /// @param number the sequence number of the write; a higher one is newer
+    /// @param since the time of the write, in nanoseconds of virtual time
     record Version(long number, long since) {
 
-        /// That of a replica that has nothing.
+        /// The version of a replica that has no value.
         public static final Version NOTHING = new Version(-1, 0);
 
         /// Whether it is newer than another.
@@ -24,11 +25,11 @@ public sealed interface ReplicaMessage extends Message {
         }
     }
 
-    /// A client writes a key, or reads it, at `partition`.
+    /// A client's read or write of a key at one replica.
     ///
-    /// @param client where the answer is to go
-    /// @param number counts what clients want; 0 if they want no answer
-    /// @param written what is written; nothing if it is read
+    /// @param client the address for the response
+    /// @param number the sequence number of the request; 0 if no response is wanted
+    /// @param written the version to write; empty for a read
     /// @param deadline when the client gives up, in nanoseconds of virtual time
     record Request(
             PartitionId partition,
@@ -49,9 +50,9 @@ public sealed interface ReplicaMessage extends Message {
         }
     }
 
-    /// `partition` has done what a client asked for.
+    /// A replica's response.
     ///
-    /// @param version the newest that it has
+    /// @param version the replica's newest version
     record Answer(Request request, Version version) implements ReplicaMessage {
         @Override
         public PartitionId partition() {
@@ -64,9 +65,9 @@ public sealed interface ReplicaMessage extends Message {
         }
     }
 
-    /// `partition` hears what another has of the keys that both have replicas of.
+    /// An anti-entropy message with the sender's versions of the keys that both shards replicate.
     ///
-    /// @param isQuestion whether it is to send back what it has that is newer
+    /// @param isQuestion whether the receiver should reply with its newer versions
     record Comparison(
             PartitionId partition,
             PartitionId from,

@@ -2,10 +2,10 @@ package io.faultline.model.network;
 
 import io.faultline.model.cluster.PartitionId;
 
-/// What the machines of programs send each other for their sockets.
+/// The TCP segments, UDP datagrams and ICMP errors that the hosts of simulated programs exchange.
 public sealed interface SocketMessage extends Message {
 
-    /// They are about no partition, and come first among the messages of one instant.
+    /// Packets belong to no shard, and come first among the messages of one instant.
     PartitionId NONE = new PartitionId(0);
 
     /// No segment has been acknowledged yet.
@@ -19,28 +19,27 @@ public sealed interface SocketMessage extends Message {
     /// The IPv4 address of the destination.
     int to();
 
-    /// What a segment says beside its data.
+    /// The control flag of a segment.
     enum Flag {
         NONE,
-        /// The beginning of one direction of a connection.
+        /// Opens one direction of a connection.
         SYN,
-        /// Its end.
+        /// Closes one direction of a connection.
         FIN,
-        /// There is no such connection, or no longer.
+        /// Rejects or aborts a connection.
         RST,
         /// The last byte of the segment is urgent data (RFC 6093).
         URG
     }
 
-    /// A piece of a TCP connection (RFC 9293).
+    /// A TCP segment (RFC 9293).
     ///
-    /// @param from an IPv4 address and `fromPort`: where it comes from; `to` and `toPort` likewise
-    /// @param sequence the place of its first byte in what its sender sends
-    /// @param acknowledged the place of the byte that its sender waits for; [#NOTHING] if none
-    /// @param beyond what its sender has got after that, since something between is missing: the
-    ///   beginning and the end of each part (RFC 2018)
-    /// @param window how many bytes the sender takes from `acknowledged` on
-    /// @param course keeps what one end sends in order
+    /// @param from the source IPv4 address; `to` is the destination
+    /// @param sequence the sequence number of the first byte
+    /// @param acknowledged the next sequence number that the sender expects; [#NOTHING] if none
+    /// @param beyond the SACK blocks, as pairs of start and end (RFC 2018)
+    /// @param window how many bytes the sender accepts from `acknowledged` on
+    /// @param course keeps the segments of one direction in order
     record Segment(
             int from,
             int fromPort,
@@ -55,13 +54,13 @@ public sealed interface SocketMessage extends Message {
             Course course)
             implements SocketMessage {
 
-        /// Its connection sends it again, not the network.
+        /// TCP retransmits a lost segment, so the simulated network does not.
         @Override
         public boolean isReliable() {
             return false;
         }
 
-        /// How far it goes: SYN and FIN take the place of one byte each.
+        /// The sequence number after this segment. SYN and FIN each count as one byte.
         public long end() {
             return sequence + bytes.length + (flag == Flag.SYN || flag == Flag.FIN ? 1 : 0);
         }
@@ -70,8 +69,8 @@ public sealed interface SocketMessage extends Message {
             return acknowledged != NOTHING;
         }
 
-        /// When it arrives if it cannot before a time, both in nanoseconds: later if it has to stay
-        /// behind others.
+        /// Returns the arrival time in nanoseconds: `earliest`, or later to stay behind earlier
+        /// segments.
         long arrival(long earliest) {
             return course.arrival(earliest);
         }
@@ -92,13 +91,13 @@ public sealed interface SocketMessage extends Message {
         }
     }
 
-    /// No program listens on the port that a datagram was sent to (ICMP, RFC 792).
+    /// An ICMP port unreachable error: no program listens on a datagram's port (RFC 792).
     ///
-    /// @param to where the datagram came from, and `toPort`
+    /// @param to the address from which the datagram came
     record PortUnreachable(int from, int fromPort, int to, int toPort) implements SocketMessage {}
 
-    /// The way of the segments that one end of a connection sends. However long each takes, none
-    /// overtakes another, as routers keep what belongs together in order.
+    /// The network path of one direction of a connection. It keeps segments in FIFO order whatever
+    /// their latencies, as routers do for one flow.
     final class Course {
         private long last;
 

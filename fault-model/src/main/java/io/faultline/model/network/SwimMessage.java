@@ -5,12 +5,13 @@ import io.faultline.model.detector.swim.Word;
 
 import java.util.List;
 
-/// What members tell each other who watch each other in turn, and pass on what they find.
+/// The messages of the SWIM failure detector, on which membership updates are piggybacked.
 ///
-/// Members go by numbers. `partition` is the one at whose member, or about whose member, it is.
+/// Members are identified by index. `partition` is the shard of the member that receives the
+/// message or that it is about.
 public sealed interface SwimMessage extends Message {
 
-    /// What the sender has heard of others.
+    /// The piggybacked membership updates.
     List<Word> words();
 
     @Override
@@ -18,18 +19,18 @@ public sealed interface SwimMessage extends Message {
         return MessageKind.HEARTBEAT;
     }
 
-    /// Are you there?
+    /// A direct probe.
     record Ping(PartitionId partition, int from, long number, List<Word> words)
             implements SwimMessage {}
 
-    /// Yes.
+    /// The response to a probe.
     record Ack(PartitionId partition, long number, List<Word> words) implements SwimMessage {}
 
-    /// Ask another member for me.
+    /// Asks the receiver to probe `target` on the sender's behalf.
     record PingRequest(PartitionId partition, int target, int from, long number, List<Word> words)
             implements SwimMessage {}
 
-    /// I am there, but the one whom I was to ask does not answer.
+    /// Reports that the target of an indirect probe has not responded.
     record Nack(PartitionId partition, long number) implements SwimMessage {
         @Override
         public List<Word> words() {
@@ -37,12 +38,12 @@ public sealed interface SwimMessage extends Message {
         }
     }
 
-    /// Have you heard?
+    /// Carries only membership updates.
     record Gossip(PartitionId partition, List<Word> words) implements SwimMessage {}
 
-    /// All that I know.
+    /// A push-pull exchange of the full membership state.
     ///
-    /// @param isAnswer whether it answers such a message
+    /// @param isAnswer whether this is the response to another `Sync`
     record Sync(PartitionId partition, int from, List<Word> words, boolean isAnswer)
             implements SwimMessage {}
 }

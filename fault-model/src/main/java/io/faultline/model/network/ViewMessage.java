@@ -6,13 +6,14 @@ import io.faultline.model.membership.News;
 
 import java.util.List;
 
-/// What members of a view tell each other. They take the place of heartbeats.
+/// The probes and responses of the view-based membership protocol, which carry the sender's view
+/// and gossip. Faults treat them as heartbeats.
 public sealed interface ViewMessage extends Message {
 
-    /// The number of the member that says it.
+    /// The sender's index.
     int from();
 
-    /// Messages of one instant arrive in the order of those who sent them.
+    /// Orders messages that arrive at the same instant by sender index.
     @Override
     default PartitionId partition() {
         return new PartitionId(from());
@@ -23,15 +24,15 @@ public sealed interface ViewMessage extends Message {
         return MessageKind.HEARTBEAT;
     }
 
-    /// Are you there? This is what I know.
+    /// A probe.
     ///
-    /// @param round in which it is asked
+    /// @param round the round in which it is sent
     record Question(int from, long round, MembershipView view, List<News> news)
             implements ViewMessage {}
 
-    /// Yes, and this is what I know.
+    /// The response to a probe.
     ///
-    /// @param round in which it was asked
+    /// @param round the round of the probe
     record Answer(int from, long round, MembershipView view, List<News> news)
             implements ViewMessage {}
 }

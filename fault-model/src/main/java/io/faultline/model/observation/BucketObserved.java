@@ -11,19 +11,18 @@ import io.faultline.model.observation.Observed.OfPart;
 import java.time.Duration;
 import java.util.List;
 
-/// What is observed of buckets: what a controller decides about them, and which partitions really
-/// store and serve them. The two differ while messages are on their way, and for as long as a
-/// partition cannot be told.
+/// Trace events about buckets: the coordinator's assignments, and which shards actually store and
+/// serve each bucket. The two differ while messages are in transit or a shard is unreachable.
 public sealed interface BucketObserved extends OfPart {
 
-    /// @param replicas the partitions that have a copy beside the owner
+    /// @param replicas the shards other than the owner that have a copy
     @Definition(
             "the initial placement of a bucket; recorded once per bucket at the start, in order of"
                     + " bucket number")
     record BucketPlaced(int bucket, PartitionId owner, List<PartitionId> replicas, int entities)
             implements BucketObserved {}
 
-    /// @param epoch counts the decisions about the bucket
+    /// @param epoch the sequence number of the bucket's assignments
     @Definition("a controller assigns a bucket to an owner and its replicas")
     @Sentence(
             about = RECOVERY,
@@ -31,7 +30,7 @@ public sealed interface BucketObserved extends OfPart {
     record BucketAssigned(int bucket, long epoch, PartitionId owner, List<PartitionId> replicas)
             implements BucketObserved, ByAuthority {
 
-        /// What stands before the replicas in a sentence.
+        /// The words that precede the replicas in the sentence.
         String with() {
             return switch (replicas.size()) {
                 case 0 -> "with no replicas";
@@ -41,10 +40,10 @@ public sealed interface BucketObserved extends OfPart {
         }
     }
 
-    /// A partition serves a bucket from now on, until it is told otherwise or its node is down.
+    /// A shard serves a bucket until it is told otherwise or its node goes down.
     ///
-    /// @param epoch the decision by which it does so
-    /// @param behind how old the newest write is that it may have; 0 if it has all that counted
+    /// @param epoch the epoch of the assignment
+    /// @param behind how stale the shard's copy may be; 0 if it has every acknowledged write
     @Definition("a shard starts serving a bucket")
     @Sentence(
             about = TRUTH,
@@ -54,7 +53,7 @@ public sealed interface BucketObserved extends OfPart {
     record BucketTaken(int bucket, PartitionId partition, long epoch, Duration behind)
             implements BucketObserved {}
 
-    /// @param epoch the decision by which it had served it
+    /// @param epoch the epoch in which the shard served the bucket
     @Definition("a shard learns that it no longer owns a bucket")
     @Sentence(about = TRUTH, value = "{partition} no longer serves bucket {bucket}")
     record BucketReleased(int bucket, PartitionId partition, long epoch)

@@ -8,15 +8,16 @@ import io.faultline.model.observation.Observed.OfPart;
 
 import java.time.Duration;
 
-/// What is observed of checkpoints. They are numbered for each partition, from 1.
+/// Trace events about writing checkpoints and restoring state from them. Each shard's checkpoints
+/// are numbered from 1.
 public sealed interface CheckpointObserved extends OfPart {
 
-    /// @param bytes how much there is to write
+    /// @param bytes the size of the checkpoint
     @Definition("a shard captures its state and starts writing a checkpoint")
     record CheckpointBegun(PartitionId partition, int number, long bytes)
             implements CheckpointObserved {}
 
-    /// @param took since it was captured
+    /// @param took the time since the state was captured
     @Definition("a checkpoint becomes durable")
     record CheckpointWritten(PartitionId partition, int number, Duration took)
             implements CheckpointObserved {}
@@ -32,20 +33,20 @@ public sealed interface CheckpointObserved extends OfPart {
         CRASHED,
         /// The disk has reported an error.
         DISK_ERROR,
-        /// It took too long, and was given up for a newer one.
+        /// The checkpoint took too long, and was abandoned for a newer one.
         TIMED_OUT
     }
 
-    /// @param writing the number of that
+    /// @param writing the number of the checkpoint that is still being written
     @Definition("a checkpoint is skipped because the previous one is still being written")
     record CheckpointSkipped(PartitionId partition, int writing) implements CheckpointObserved {}
 
-    /// A partition has its state again, as it was at a checkpoint.
+    /// A shard has rolled back to a checkpoint.
     ///
-    /// @param number of the checkpoint
-    /// @param lost for how long the partition had worked since then when it crashed
-    /// @param after since the crash
-    /// @param bytes how much was read
+    /// @param number the number of the checkpoint
+    /// @param lost the working time between the checkpoint and the crash
+    /// @param after the time since the crash
+    /// @param bytes the amount of data read
     @Definition("a shard restores its state from a checkpoint")
     @Sentence(
             about = RECOVERY,
@@ -61,7 +62,7 @@ public sealed interface CheckpointObserved extends OfPart {
     record StateNotRestored(PartitionId partition, RestoreFailure cause)
             implements CheckpointObserved {}
 
-    /// Why a partition does not get its state back.
+    /// Why a shard fails to restore its state.
     enum RestoreFailure {
         /// There is no checkpoint that can be read.
         NO_CHECKPOINT,

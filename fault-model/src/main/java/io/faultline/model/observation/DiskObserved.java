@@ -6,18 +6,19 @@ import io.faultline.model.Definition;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.observation.Observed.OfPart;
 
-/// What is observed of what nodes store before or after they answer.
+/// Trace events about durability on the nodes' disks: acknowledged data that was lost, corrupt
+/// journals and stalled file calls.
 public sealed interface DiskObserved extends OfPart {
 
-    /// @param journal in which it would be
-    /// @param answers how many
+    /// @param journal the journal that should have held the data
+    /// @param answers the number of lost acknowledgements
     @Definition("a node restarts, and its disk lacks data that the node had already acknowledged")
     @Sentence(
             about = STATUS,
             value = "{node} has lost {answers acknowledgement} that {journal} had not made durable")
     record AnswersForgotten(NodeId node, String journal, int answers) implements DiskObserved {
 
-        /// Whether a member had given them that elects leaders: votes, and entries of the log.
+        /// Whether the lost data is election state: votes and log entries.
         public boolean areOfMember() {
             return journal.endsWith(".election.journal");
         }
@@ -30,8 +31,7 @@ public sealed interface DiskObserved extends OfPart {
     @Sentence(about = STATUS, value = "{node} stalls before the {call} of {file}")
     record FileCallStalled(NodeId node, String call, String file) implements DiskObserved {}
 
-    /// A node has started again, and finds what it has stored to be corrupt. The actor that stored
-    /// it takes no part from now on.
+    /// A restarted node finds a journal corrupt. The actor that wrote it stops participating.
     @Definition(
             "a node restarts and finds its stored data corrupt; it rejects every request that needs"
                     + " the data")

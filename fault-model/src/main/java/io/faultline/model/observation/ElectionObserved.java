@@ -9,13 +9,15 @@ import io.faultline.model.observation.Observed.Traffic;
 
 import java.time.Duration;
 
-/// What is observed of members that lead, or want to. Several may believe that they lead at the
-/// same time, so all of it is said of the whole system; what a leader does as such is said by its
-/// controller, from [Observed.MandateTaken] on.
+/// Trace events about leader election: votes, leases, and leaders taking office and stepping down.
+///
+/// Several members may consider themselves leader at once, so these events belong to the whole
+/// system. A leader's own decisions are recorded by its coordinator, from [Observed.MandateTaken]
+/// on.
 public sealed interface ElectionObserved extends OfPart {
 
-    /// @param term terms count from 1
-    /// @param trial whether it only asks if it would get them, before it begins the term
+    /// @param term the term, from 1
+    /// @param trial whether this is a pre-vote
     @Definition("a member requests votes or pre-votes from the other members")
     @Sentence(about = QUORUM, value = "{node} requests [trial?pre-votes:votes] for term {term}")
     record VoteAsked(NodeId node, long term, boolean trial) implements ElectionObserved {}
@@ -23,8 +25,8 @@ public sealed interface ElectionObserved extends OfPart {
     @Definition("a member casts its vote for a term")
     record VoteGiven(NodeId voter, NodeId candidate, long term) implements ElectionObserved {}
 
-    /// @param votes its own included
-    /// @param needed how many make it the leader
+    /// @param votes the votes received, including the candidate's own
+    /// @param needed the votes required to win
     @Definition("an election times out before the candidate has enough votes")
     @Sentence(
             about = QUORUM,
@@ -39,7 +41,7 @@ public sealed interface ElectionObserved extends OfPart {
     @Definition("a member first learns who is the leader of a term")
     record LeaderFollowed(NodeId node, NodeId leader, long term) implements ElectionObserved {}
 
-    /// @param took since it was elected
+    /// @param took the time since the election
     @Definition("a new leader has collected the state that it needs from the shards")
     @Sentence(about = QUORUM, value = "{node} is ready to lead in term {term} after {took}")
     record LeaderReady(NodeId node, long term, Duration took) implements ElectionObserved {}
@@ -59,14 +61,14 @@ public sealed interface ElectionObserved extends OfPart {
         LEASE_OVER,
         /// It was told that it had been declared failed.
         DECLARED_FAILED,
-        /// Its disk has not stored what it had to.
+        /// A disk write has failed.
         DISK_ERROR,
-        /// Another member, which it believes to be there, comes before it.
+        /// Another member that it considers alive takes precedence.
         ANOTHER_LEADS
     }
 
-    /// @param number counts the entries of a leader
-    /// @param latency since it was added
+    /// @param number the sequence number among the leader's entries
+    /// @param latency the time since the entry was appended
     @Definition("a log entry is committed: a majority has stored it")
     record EntryCommitted(NodeId node, long term, long number, Duration latency)
             implements ElectionObserved, Traffic {}

@@ -6,7 +6,7 @@ import io.faultline.model.Definition;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.observation.Observed.OfPart;
 
-/// What is observed of jobs that partitions do.
+/// Trace events about long-running jobs: their starts and stops, and their moves between shards.
 public sealed interface JobObserved extends OfPart {
 
     @Definition("a job moves from a failed shard to another shard")

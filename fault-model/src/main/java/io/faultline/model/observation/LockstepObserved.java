@@ -9,14 +9,13 @@ import io.faultline.model.observation.Observed.OfPart;
 import java.time.Duration;
 import java.util.List;
 
-/// What is observed of partitions that work in slices of time.
+/// Trace events about shards that work in lockstep time slices and wait for their neighbours.
 public sealed interface LockstepObserved extends OfPart {
 
-    /// A partition had to wait for its neighbours, and goes on. If it need not wait, nothing is
-    /// observed.
+    /// A shard continues after a wait. Nothing is recorded if it did not have to wait.
     ///
-    /// @param slice the slice that it had done, from 1
-    /// @param missing the neighbours that had not done it yet
+    /// @param slice the slice that the shard had completed, from 1
+    /// @param missing the neighbours that had not completed it
     @Definition("a shard continues after waiting for its neighbours")
     @Sentence(
             about = RECOVERY,

@@ -12,8 +12,7 @@ import io.faultline.model.observation.Observed.OfPart;
 
 import java.time.Duration;
 
-/// What is observed of members that stop themselves and return, and of recoveries that are held
-/// back for the good of the others.
+/// Trace events about members that fence themselves and rejoin, and about throttled recoveries.
 public sealed interface MemberObserved extends OfPart {
 
     @Definition("a member reacts because it was declared failed, sees no quorum or lost its lease")
@@ -29,11 +28,11 @@ public sealed interface MemberObserved extends OfPart {
         NO_QUORUM,
         /// It could not renew its lease in time.
         LEASE_OVER,
-        /// It did not answer health checks, and is stopped from outside.
+        /// It failed its health checks, and is killed.
         CHECKS_FAILED
     }
 
-    /// What a member does that has reason to stop itself.
+    /// How a member reacts to a cause for stopping.
     enum Reaction {
         @Definition(
                 "keeps serving and refutes the declaration. The refutation counts as a heartbeat"
@@ -66,14 +65,14 @@ public sealed interface MemberObserved extends OfPart {
         }
     }
 
-    /// @param refusal what it still refuses
+    /// @param refusal the operations that the member still rejects
     @Definition(
             "a member that stores buckets rejects fewer operations than before, but still has a"
                     + " reason to stop")
     @Sentence(about = STATUS, value = "{node} now rejects {refusal}")
     record RefusalEased(NodeId node, Refusal refusal) implements MemberObserved {}
 
-    /// @param after since it stopped itself
+    /// @param after the time since the member stopped
     @Definition("a member resumes serving")
     @Sentence(about = STATUS, value = "{node} returns {how} after {after}")
     record MemberReturned(NodeId node, Comeback how, Duration after) implements MemberObserved {}
@@ -82,11 +81,11 @@ public sealed interface MemberObserved extends OfPart {
     enum Comeback {
         /// It is a full member at once.
         AT_ONCE,
-        /// It counts again only when it has been well for some time.
+        /// It resumes after a probation period.
         ON_PROBATION,
-        /// It begins anew with nothing.
+        /// It rejoins as a new, empty member.
         AS_NEW,
-        /// It brings what it has done meanwhile, and others merge it.
+        /// It resumes after its state has been merged.
         BY_MERGING
     }
 
@@ -95,18 +94,17 @@ public sealed interface MemberObserved extends OfPart {
     record RecoveryHeldBack(PartitionId partition, Brake brake)
             implements MemberObserved, ByAuthority {}
 
-    /// What holds recoveries back.
+    /// The limit that throttles a recovery.
     enum Brake {
-        /// One node takes part in as many as it may.
+        /// A node has reached its limit of concurrent recoveries.
         NODE,
-        /// As many are under way as may be at once.
+        /// The cluster has reached its limit of concurrent recoveries.
         CLUSTER,
-        /// Another began too short a time ago.
+        /// Another recovery started too recently.
         RATE,
-        /// Fewer partitions are alive than must be for anything to be done, or none of the rack,
-        /// zone or region that the partition is in.
+        /// Too few shards are alive overall, or none in the shard's rack, zone or region.
         FLOOR,
-        /// The partition has taken over from another too short a time ago.
+        /// The shard took over from another too recently.
         COOLDOWN
     }
 }

@@ -8,10 +8,10 @@ import io.faultline.model.observation.Observed.OfPart;
 
 import java.time.Duration;
 
-/// What is observed of buckets that their owners hand over to each other. Who serves them and when
-/// is observed as of all buckets ([BucketObserved]).
+/// Trace events about the commit protocol with which shards migrate buckets to each other.
+/// [BucketObserved] records which shard serves a bucket.
 ///
-/// The migrations of an owner are numbered from 1.
+/// Each owner's migrations are numbered from 1.
 public sealed interface MigrationObserved extends OfPart {
 
     @Definition("an owner starts migrating a bucket")
@@ -39,15 +39,15 @@ public sealed interface MigrationObserved extends OfPart {
             int bucket, PartitionId from, PartitionId to, long number, AbortCause cause)
             implements MigrationObserved {}
 
-    /// Why an owner keeps a bucket.
+    /// Why an owner aborts a migration.
     enum AbortCause {
-        /// An answer did not come in time.
+        /// A participant did not respond in time.
         TIMEOUT,
-        /// Its node crashed before it had decided.
+        /// The owner's node crashed before the decision.
         CRASH
     }
 
-    /// @param inDoubt for how long it had not known
+    /// @param inDoubt how long the shard had waited for the outcome
     @Definition("a shard learns the outcome of a migration")
     @Sentence(
             about = RECOVERY,
@@ -63,13 +63,12 @@ public sealed interface MigrationObserved extends OfPart {
             Duration inDoubt)
             implements MigrationObserved {}
 
-    /// What can come of a migration.
     enum MigrationOutcome {
         COMMITTED,
         ABORTED
     }
 
-    /// @param took since it was asked for
+    /// @param took the time since the request
     @Definition("the former owner learns that all participants have applied the migration")
     @Sentence(
             about = RECOVERY,
@@ -86,15 +85,15 @@ public sealed interface MigrationObserved extends OfPart {
             int bucket, PartitionId from, PartitionId to, MigrationRefusalCause cause)
             implements MigrationObserved {}
 
-    /// Why a migration is not begun.
+    /// Why a migration request is rejected.
     enum MigrationRefusalCause {
-        /// The bucket is being handed over all the time.
+        /// Another migration kept the bucket locked through all retries.
         ALREADY_MIGRATING,
-        /// It was handed over already, to the same partition.
+        /// The bucket has already been migrated to the same shard.
         ALREADY_APPLIED,
-        /// It belongs to another partition.
+        /// The bucket belongs to another shard.
         NOT_OWNER,
-        /// The node of the partition is down.
+        /// The shard's node is down.
         OWNER_DOWN
     }
 

@@ -10,13 +10,14 @@ import io.faultline.model.observation.Observed.OfPart;
 import java.time.Duration;
 import java.util.List;
 
-/// What is observed of peers that look after themselves. Each has beliefs of its own.
+/// Trace events about peer-to-peer recovery, in which each peer detects and resolves incidents from
+/// its own view, without a coordinator.
 ///
-/// The incidents of a peer are numbered from 1.
+/// Each peer's incidents are numbered from 1.
 public sealed interface PeerObserved extends OfPart {
 
-    /// @param active how many peers it still hears from, itself included
-    /// @param needed how many it takes
+    /// @param active how many peers it still hears from, including itself
+    /// @param needed the size of a quorum
     @Definition("a peer detects a problem with other peers, or is notified of one")
     @Sentence(
             about = RECOVERY,
@@ -27,7 +28,7 @@ public sealed interface PeerObserved extends OfPart {
             NodeId peer, long number, Trouble trouble, List<NodeId> nodes, int active, int needed)
             implements PeerObserved {}
 
-    /// What a peer takes to be wrong with others.
+    /// A peer's diagnosis of an incident.
     enum Trouble {
         @Definition("the other peers are on another side of a network split")
         NETWORK_SPLIT,
@@ -41,23 +42,23 @@ public sealed interface PeerObserved extends OfPart {
         SLOWNESS
     }
 
-    /// What a peer does about others in trouble.
+    /// The action that a peer takes to resolve an incident.
     enum Remedy {
-        /// It waits until they are heard from.
+        /// It waits until the other peers are heard again.
         WAIT_FOR_HEAL,
-        /// It tries to reach them.
+        /// It probes the other peers.
         ACTIVE_RECONNECTION,
-        /// It goes on without them.
+        /// It continues without them.
         MAJORITY_RULE,
-        /// It waits for them, since they are more.
+        /// It waits for them, because they are the larger group.
         SPLIT_BRAIN_RESOLUTION,
-        /// It goes back to what a quorum agrees on.
+        /// It rolls back to a checkpoint on which a quorum agrees.
         EMERGENCY_ROLLBACK,
-        /// It has nothing to do with them any more.
+        /// It excludes them.
         EXCLUSION
     }
 
-    /// @param attempt counts what it has tried, from 1
+    /// @param attempt the number of the attempt, from 1
     @Definition("a peer starts applying a remedy to an incident")
     @Sentence(about = RECOVERY, value = "incident {number} at {peer}, attempt {attempt}: {remedy}")
     record RemedyChosen(NodeId peer, long number, Remedy remedy, int attempt)
@@ -67,8 +68,8 @@ public sealed interface PeerObserved extends OfPart {
     @Sentence(about = RECOVERY, value = "incident {number} at {peer}: {remedy} failed")
     record RemedyFailed(NodeId peer, long number, Remedy remedy) implements PeerObserved {}
 
-    /// @param remedy what has helped
-    /// @param took since it was found
+    /// @param remedy the remedy that succeeded
+    /// @param took the time since the incident was detected
     @Definition("a peer sees that a remedy has resolved an incident")
     @Sentence(
             about = RECOVERY,
@@ -80,8 +81,8 @@ public sealed interface PeerObserved extends OfPart {
     @Sentence(about = RECOVERY, value = "{peer} gives up on incident {number}")
     record IncidentGivenUp(NodeId peer, long number) implements PeerObserved {}
 
-    /// @param left how many still take part, itself included
-    /// @param needed how many of those are a quorum
+    /// @param left how many peers remain, including this one
+    /// @param needed the quorum among the remaining peers
     @Definition("a peer excludes other peers and continues without them")
     @Sentence(about = QUORUM, value = "{peer} excludes {nodes}, leaving {left peer}")
     record PeersExcluded(NodeId peer, List<NodeId> nodes, Remedy remedy, int left, int needed)
@@ -91,18 +92,18 @@ public sealed interface PeerObserved extends OfPart {
     @Sentence(about = QUORUM, value = "{peer} hears from {nodes} again")
     record PeersReadmitted(NodeId peer, List<NodeId> nodes) implements PeerObserved {}
 
-    /// @param count how many they are, itself included
+    /// @param count the number of known peers, including this one
     @Definition("a peer learns that other peers have joined or left")
     record PeersKnown(NodeId peer, int count, List<NodeId> nodes) implements PeerObserved {}
 
-    /// @param strikes how often it has, as far as that still counts
+    /// @param strikes the accused peer's offences that still count
     @Definition("a peer records that another peer has cheated")
     @Sentence(about = QUORUM, value = "{peer} has caught {accused} cheating {strikes time}")
     record PeerStruck(NodeId peer, NodeId accused, int strikes) implements PeerObserved {}
 
-    /// @param from whose log it is
-    /// @param operations how many are in it
-    /// @param compared how many logs there were, its own included
+    /// @param from the peer whose log is chosen
+    /// @param operations the length of that log
+    /// @param compared the number of logs compared, including the peer's own
     @Definition("a peer compares its log with the logs of other peers and adopts one of them")
     @Sentence(
             about = QUORUM,
@@ -110,9 +111,9 @@ public sealed interface PeerObserved extends OfPart {
     record LogChosen(NodeId peer, NodeId from, int operations, int compared)
             implements PeerObserved {}
 
-    /// @param missed how many it did not have
-    /// @param sent how much was sent: operations, or entries of the state
-    /// @param took since it began to ask
+    /// @param missed the number of operations that the peer lacked
+    /// @param sent the number of operations or state entries transferred
+    /// @param took the time since the peer began to catch up
     @Definition("a peer has caught up: it has all operations that another peer sent")
     @Sentence(
             about = RECOVERY,
@@ -120,26 +121,26 @@ public sealed interface PeerObserved extends OfPart {
     record LogCaughtUp(NodeId peer, NodeId from, CatchUpBy by, int missed, int sent, Duration took)
             implements PeerObserved {}
 
-    /// What a peer is sent whose log is not that of the others.
+    /// The data that is transferred to a peer whose log is behind or has diverged.
     enum CatchUpBy {
         /// All operations that it lacks.
         OPERATIONS,
-        /// The entries of the state that they have changed.
+        /// The state entries that those operations changed.
         DELTAS,
         /// All entries at the last checkpoint, and the operations since then.
         CHECKPOINT
     }
 
-    /// @param by who had added them to the log
-    /// @param epoch in which that was
-    /// @param first the number of the first one in the log
-    /// @param last the number of the last one
+    /// @param by the peer that had appended them
+    /// @param epoch the epoch in which they were appended
+    /// @param first the log position of the first operation
+    /// @param last the log position of the last operation
     @Definition("a peer discards operations from its log")
     @Sentence(about = RECOVERY, value = "{peer} discards {count operation} added by {by}")
     record OperationsDiscarded(NodeId peer, NodeId by, long epoch, int first, int last)
             implements PeerObserved {
 
-        /// How many they are.
+        /// The number of discarded operations.
         int count() {
             return last - first + 1;
         }

@@ -10,7 +10,8 @@ import io.faultline.model.observation.Observed.Traffic;
 
 import java.time.Duration;
 
-/// What is observed of machines whose failure is foreseen.
+/// Trace events about failure prediction: machine telemetry, preventive moves of nodes, and whether
+/// each failure was avoided.
 public sealed interface PredictionObserved extends OfPart {
 
     @Definition("a node reports measurements of its machine, which the failure predictor evaluates")
@@ -24,8 +25,8 @@ public sealed interface PredictionObserved extends OfPart {
             Duration slowestWork)
             implements PredictionObserved, Traffic {}
 
-    /// The machine of a node is taken to be about to fail. The node moves to another one, and
-    /// refuses operations until it is there.
+    /// A node's machine is predicted to fail. The node moves to another machine, and rejects
+    /// operations until the move is complete.
     @Definition("a node starts moving off a machine that is predicted to fail")
     @Sentence(
             about = RECOVERY,

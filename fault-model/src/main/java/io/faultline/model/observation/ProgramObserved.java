@@ -6,20 +6,19 @@ import io.faultline.kernel.TextLine;
 import io.faultline.model.Definition;
 import io.faultline.model.observation.Observed.OfPart;
 
-/// What is observed of programs that run as they are. The actor of the entry is the program.
+/// Trace events about unmodified programs: their starts, exits, output, ports and thread problems.
+/// The actor of each trace entry is the program.
 public sealed interface ProgramObserved extends OfPart {
 
-    /// @param start how often it has, the first time being 1
+    /// @param start the number of this start, from 1
     @Definition("a program starts; `start` numbers its starts, from 1")
     @Sentence(about = TRUTH, value = "[start=1?starts:restarts (start {start})]")
     record ProgramStarted(int start) implements ProgramObserved {}
 
-    /// @param code its exit code
     @Definition("a program exits on its own with exit code `code`")
     @Sentence(about = TRUTH, value = "exits with code {code}")
     record ProgramExited(int code) implements ProgramObserved {}
 
-    /// @param error whether it was to the output for errors
     @Definition("a program prints `line`; `error` is true if it went to standard error")
     record Printed(String line, boolean error) implements ProgramObserved, TextLine {
 
@@ -34,8 +33,8 @@ public sealed interface ProgramObserved extends OfPart {
         }
     }
 
-    /// @param thread its name
-    /// @param why what it waits for or does, and where, for people
+    /// @param thread the name of the thread
+    /// @param why a human-readable description of what the thread waits for or does, and where
     @Definition(
             "a thread of a program has made no progress for ten seconds; `why` describes what it is"
                     + " waiting for")

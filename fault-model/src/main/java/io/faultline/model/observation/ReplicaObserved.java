@@ -9,19 +9,18 @@ import io.faultline.model.observation.Observed.Traffic;
 
 import java.time.Duration;
 
-/// What is observed of keys that several partitions store alike, and of clients that write and read
-/// them.
+/// Trace events about the leaderless, quorum-replicated key-value store: clients' reads and writes,
+/// and the versions that replicas store.
 public sealed interface ReplicaObserved extends OfPart {
 
-    /// @param version counts what was written to the key
+    /// @param version the sequence number among the key's writes
     @Definition("enough replicas have acknowledged a write")
     record KeyWritten(int key, long version, Duration latency)
             implements ReplicaObserved, Traffic {}
 
-    /// @param version the newest that they had
-    /// @param missed how many newer ones had been confirmed when the read began
-    /// @param stale since when, at that time, the version was no longer the newest that was
-    ///   confirmed; 0 if it was
+    /// @param version the newest version among the responses
+    /// @param missed how many newer versions had been acknowledged when the read began
+    /// @param stale how long the version had been superseded at that time; 0 if it was current
     @Definition("enough replicas have responded to a read")
     @Sentence(
             about = TRUTH,
@@ -31,7 +30,7 @@ public sealed interface ReplicaObserved extends OfPart {
     record KeyRead(int key, long version, int missed, Duration stale, Duration latency)
             implements ReplicaObserved {}
 
-    /// Too few replicas have confirmed a write in time. It is not undone where they have.
+    /// A write has missed its quorum. Replicas that stored it do not roll it back.
     @Definition("too few replicas acknowledge a write in time")
     @Sentence(
             about = TRUTH,
@@ -45,7 +44,7 @@ public sealed interface ReplicaObserved extends OfPart {
             value = "a read of key {key} fails: {answered response}, {needed} needed")
     record ReadFailed(int key, int answered, int needed) implements ReplicaObserved {}
 
-    /// @param lag since it was written
+    /// @param lag the time since the write
     @Definition("a replica stores a newer version of a key")
     record VersionStored(PartitionId partition, int key, long version, Duration lag)
             implements ReplicaObserved, Traffic {}

@@ -9,20 +9,19 @@ import io.faultline.model.observation.Observed.OfPart;
 
 import java.time.Duration;
 
-/// What is observed of clients that are actors of their own: they send requests over the network,
-/// lose patience, and ask again. A request is what a client wants; each time that it sends it is an
-/// attempt.
+/// Trace events about workload clients that send requests over the network, time out and retry. A
+/// request is one logical operation; each transmission of it is an attempt.
 public sealed interface RequestObserved extends OfPart {
 
-    /// @param number which of the requests to its partition this was, from 1
-    /// @param latency since the client wanted to ask first, whether or not it could then
-    /// @param attempts how often it has asked
+    /// @param number the sequence number among the requests to this shard, from 1
+    /// @param latency measured from the intended start, even if the client could not send then
+    /// @param attempts the number of attempts
     @Definition("a client receives its response in time")
     record RequestAnswered(PartitionId partition, long number, Duration latency, int attempts)
             implements RequestObserved {}
 
-    /// @param number as for an answer
-    /// @param after since it wanted to ask first
+    /// @param number as in [RequestAnswered]
+    /// @param after the time since the intended start
     @Definition("a client gives up on a request")
     record RequestFailed(
             PartitionId partition, long number, Duration after, int attempts, FailureCause cause)
@@ -30,38 +29,38 @@ public sealed interface RequestObserved extends OfPart {
 
     /// Why a client gives up.
     enum FailureCause {
-        /// No answer to its last attempt came in time.
+        /// The last attempt timed out.
         TIMED_OUT,
-        /// Its last attempt was refused.
+        /// The last attempt was rejected.
         REFUSED,
-        /// It might have asked again, but its budget for that is used up.
+        /// The retry budget is exhausted.
         OUT_OF_BUDGET,
-        /// Its circuit breaker does not let it ask.
+        /// The circuit breaker is open.
         CIRCUIT_OPEN,
-        /// Too many others wait for the same partition.
+        /// Too many other requests are waiting for the same shard.
         BULKHEAD_FULL
     }
 
-    /// @param attempt 2 for the first repetition
+    /// @param attempt 2 for the first retry
     @Definition("a client sends a request again")
     record RequestRepeated(PartitionId partition, int attempt, RepeatCause cause)
             implements RequestObserved {}
 
-    /// Why a client asks once more.
+    /// Why a client sends another attempt.
     enum RepeatCause {
-        /// No answer came in time.
+        /// The previous attempt timed out.
         TIMED_OUT,
-        /// The attempt before was refused.
+        /// The previous attempt was rejected.
         REFUSED,
-        /// No answer has come so far, and two attempts may be faster than one.
+        /// A hedged request: the previous attempt is still pending.
         HEDGED
     }
 
-    /// @param latency since that attempt was sent
+    /// @param latency the time since that attempt was sent
     @Definition("a response arrives after the client has timed out")
     record AnswerUnwanted(PartitionId partition, Duration latency) implements RequestObserved {}
 
-    /// @param clients beside which node they are
+    /// @param clients the node at which the clients are located
     @Definition("a client circuit breaker opens, half-opens or closes")
     @Sentence(
             about = STATUS,
@@ -69,7 +68,7 @@ public sealed interface RequestObserved extends OfPart {
     record BreakerChanged(PartitionId partition, NodeId clients, BreakerState from, BreakerState to)
             implements RequestObserved {
 
-        /// What it does now, in words.
+        /// The verb for the transition.
         String does() {
             return switch (to) {
                 case OPEN -> "opens";
@@ -79,26 +78,26 @@ public sealed interface RequestObserved extends OfPart {
         }
     }
 
-    /// What a circuit breaker does with requests.
+    /// The state of a circuit breaker.
     enum BreakerState {
-        /// It lets all through.
+        /// All requests pass.
         CLOSED,
-        /// It lets none through.
+        /// No request passes.
         OPEN,
-        /// It lets some through, on trial.
+        /// A few trial requests pass.
         HALF_OPEN
     }
 
     @Definition("a server drops or rejects a request")
     record RequestShed(PartitionId partition, ShedCause cause) implements RequestObserved {}
 
-    /// Why a server does not do what a client asks for.
+    /// Why a server sheds a request.
     enum ShedCause {
         /// Its queue is full.
         QUEUE_FULL,
-        /// It has more to do than it can, and chooses.
+        /// The server is overloaded, and sheds part of its load.
         OVERLOAD,
-        /// When its turn had come, the client had given up.
+        /// The client had given up by the time the request was dequeued.
         EXPIRED
     }
 }

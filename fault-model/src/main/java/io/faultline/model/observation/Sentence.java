@@ -6,8 +6,8 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/// What pages and summaries say of an observation. Without it they leave the observation out, as
-/// they do with messages, operations and rounds that went well: those happen all the time.
+/// Gives an observation record the sentence template with which HTML reports and summaries describe
+/// it. Reports omit observations without this annotation, such as routine messages and operations.
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
@@ -16,18 +16,18 @@ public @interface Sentence {
     /// What the observation is about.
     Topic about();
 
-    /// The sentence, without a full stop.
+    /// The template, without a full stop.
     ///
-    /// `{partition}` stands for a component of the record, or for what a method of that name
-    /// returns; `{entities entity}` for a number and its noun, as in `2 000 entities`; and
-    /// `{entities #}` for a number with a space between its thousands.
+    /// `{partition}` stands for a record component, or for the result of the method of that name;
+    /// `{entities entity}` for a number and its noun, as in `2 000 entities`; and `{entities #}`
+    /// for a number with a space between its thousands.
     ///
-    /// `[missing?without {missing}:in time]` has its first text if there is something: if it is
-    /// true, a number that is not 0, a time, or a list with elements. `[entities=1?is:are]` has it
-    /// if there is one. The second text may be left out. If nothing remains, nothing is said.
+    /// `[missing?without {missing}:in time]` yields its first text if the value is true, non-zero
+    /// or a non-empty list, and otherwise its second. `[entities=1?is:are]` yields the first if the
+    /// value is 1. The second text is optional. An empty result omits the observation.
     String value();
 
-    /// What observations are about.
+    /// The topic under which reports list an observation.
     enum Topic {
         FAULT,
         TRUTH,
@@ -36,10 +36,10 @@ public @interface Sentence {
         RECOVERY,
         PAUSE,
         ALERT,
-        /// What a controller believes, decides or does that is not the one in charge.
+        /// The views, decisions and actions of a coordinator that is not the current leader.
         VIEW,
         SCRIPT,
-        /// What is no part of the model.
+        /// Anything outside the built-in model.
         OTHER
     }
 }

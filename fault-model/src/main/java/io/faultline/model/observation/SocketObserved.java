@@ -11,19 +11,20 @@ import io.faultline.model.observation.Observed.Traffic;
 
 import java.time.Duration;
 
-/// What is observed of the sockets of programs, which send too much for each message to be told of.
+/// Trace events about the network traffic of programs. Packets are too numerous to record one by
+/// one, so these events are summaries and connection failures.
 public sealed interface SocketObserved extends OfPart {
 
-    /// Messages have arrived since the same was last observed of these two nodes, or in a second.
+    /// A summary of the packets between two nodes, over up to one second.
     ///
-    /// @param delay how long they took, on average
+    /// @param delay their mean latency
     @Definition(
             "TCP segments or datagrams of programs have arrived; recorded at the end of each second"
                     + " with traffic, once per message kind and pair of nodes")
     record MessagesArrived(MessageKind message, NodeId from, NodeId to, int count, Duration delay)
             implements SocketObserved, Traffic {}
 
-    /// @param port the one of the two that was connected to
+    /// @param port the server's port
     @Definition(
             "a program's TCP connection to another node is refused, is reset, times out or finds no"
                     + " route")
@@ -33,7 +34,7 @@ public sealed interface SocketObserved extends OfPart {
     record ConnectionFailed(NodeId node, NodeId peer, int port, Failure why)
             implements SocketObserved {}
 
-    /// @param port the one of the two that was connected to
+    /// @param port the server's port
     @Definition(
             "a program has received `size` of data from another node over one TCP connection"
                     + " without sending anything back, as when a file or snapshot is transferred."
@@ -43,8 +44,8 @@ public sealed interface SocketObserved extends OfPart {
             value = "{to} has received {size} from {from} (port {port}) without replying")
     record BytesReceived(NodeId from, NodeId to, int port, Bytes size) implements SocketObserved {}
 
-    /// @param port the one of the two that was connected to
-    /// @param fault the kind of the fault
+    /// @param port the server's port
+    /// @param fault the type of the fault
     @Definition("a fault first resets, drops or delays packets of a single TCP connection")
     @Sentence(
             about = STATUS,
@@ -56,13 +57,13 @@ public sealed interface SocketObserved extends OfPart {
     @Sentence(about = STATUS, value = "{node} has the new address {address}")
     record AddressChanged(NodeId node, String address) implements SocketObserved {}
 
-    /// Why a connection is of no use.
+    /// Why a connection fails.
     enum Failure {
         /// No program listens on the port.
         REFUSED,
-        /// The other node knows of no such connection any more, or does not want it.
+        /// The other node has forgotten or aborted the connection.
         RESET,
-        /// No answer came.
+        /// The other node did not respond.
         TIMED_OUT,
         /// The other node no longer has the address.
         UNREACHABLE

@@ -4,7 +4,8 @@ import io.faultline.model.Definition;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.observation.Observed.OfPart;
 
-/// System calls of programs. They are frequent, so they are recorded only on request.
+/// Trace events about the system calls of programs. They are frequent, so they are recorded only on
+/// request.
 public sealed interface SystemCallObserved extends OfPart {
 
     /// The host of the program.
@@ -25,7 +26,7 @@ public sealed interface SystemCallObserved extends OfPart {
     @Definition("with `observe.systemCalls`, an fsync or msync is about to return")
     record FsyncFinished(NodeId node, String file) implements SystemCallObserved {}
 
-    /// @param port the one of the two that was connected to
+    /// @param port the server's port
     @Definition(
             "with `observe.systemCalls`, a TCP connection to or from another host is established;"
                     + " recorded at both ends")

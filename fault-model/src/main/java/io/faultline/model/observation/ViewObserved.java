@@ -9,13 +9,14 @@ import io.faultline.model.observation.Observed.OfPart;
 
 import java.util.List;
 
-/// What is observed of members that agree on views: who belongs to the group.
+/// Trace events about view-based group membership: installed views, accusations, the process
+/// registry and committee proposals.
 public sealed interface ViewObserved extends OfPart {
 
-    /// @param view its number; views count from 1
-    /// @param members how many it has
-    /// @param left who is in it no longer
-    /// @param joined who is new in it, or has started anew
+    /// @param view the number of the view, from 1
+    /// @param members the size of the view
+    /// @param left the members that were removed
+    /// @param joined the members that are new or have restarted
     @Definition("a member installs a new view; lists the members that left and joined")
     record ViewInstalled(
             NodeId node, long view, int members, List<NodeId> left, List<NodeId> joined)
@@ -32,7 +33,7 @@ public sealed interface ViewObserved extends OfPart {
     @Sentence(about = STATUS, value = "{node} rebuts the accusation by {by}")
     record AccusationRebutted(NodeId node, NodeId by) implements ViewObserved {}
 
-    /// @param units how many things
+    /// @param units the number of units that run on the node
     @Definition(
             "a member learns what runs on another member's node, or announces what runs on its own")
     record ProcessRegistered(NodeId node, NodeId process, int units) implements ViewObserved {}
@@ -40,8 +41,8 @@ public sealed interface ViewObserved extends OfPart {
     @Definition("a member removes its record of what ran on a node that has left the view")
     record ProcessUnregistered(NodeId node, NodeId process) implements ViewObserved {}
 
-    /// @param number counts its broadcasts
-    /// @param units how many things run anywhere
+    /// @param number the sequence number of the broadcast
+    /// @param units the number of units in the whole cluster
     @Definition("a leader broadcasts the topology (what runs on which node) to all members")
     @Sentence(about = QUORUM, value = "{node} sends topology broadcast {number} with {units entry}")
     record TopologyBroadcast(NodeId node, long number, int units) implements ViewObserved {}
@@ -51,7 +52,7 @@ public sealed interface ViewObserved extends OfPart {
     record TopologyFlawed(NodeId node, NodeId from, long number, Flaw flaw)
             implements ViewObserved {
 
-        /// How it arrives, in words.
+        /// The phrase that describes the flaw.
         String how() {
             return switch (flaw) {
                 case GAP -> "after a gap";
@@ -63,20 +64,20 @@ public sealed interface ViewObserved extends OfPart {
 
     /// What is wrong with a broadcast.
     enum Flaw {
-        /// One or more before it did not arrive.
+        /// At least one earlier broadcast was lost.
         GAP,
-        /// It came before, or a later one did; it is ignored.
+        /// The broadcast is a duplicate or is stale, and is ignored.
         REPEATED,
-        /// It was on its way for too long.
+        /// The broadcast was in transit for too long.
         LATE
     }
 
-    /// What became of a question to those who decide for all.
+    /// The outcome of a proposal to a committee.
     ///
-    /// @param node of the member that asked
-    /// @param number counts what it has asked
-    /// @param view the number of the view in which it asked
-    /// @param votes how many votes counted
+    /// @param node the proposer's node
+    /// @param number the sequence number among the proposer's proposals
+    /// @param view the number of the view in which it was proposed
+    /// @param votes the number of valid votes
     @Definition(
             "a proposal is approved, rejected, aborted or timed out; an approved proposal is later"
                     + " done or outdated")
@@ -84,19 +85,19 @@ public sealed interface ViewObserved extends OfPart {
     record ProposalDecided(NodeId node, long number, long view, Outcome outcome, int votes)
             implements ViewObserved {}
 
-    /// What can become of it.
+    /// The outcome of a proposal.
     enum Outcome {
-        /// Enough have said yes.
+        /// A quorum voted yes.
         APPROVED,
-        /// Enough have said no.
+        /// A quorum voted no.
         REJECTED,
-        /// There was another view before enough had voted alike.
+        /// The view changed before a quorum was reached.
         ABORTED,
-        /// Too few have voted alike in time.
+        /// No quorum was reached in time.
         TIMED_OUT,
-        /// What was approved is done.
+        /// The approved proposal was executed.
         DONE,
-        /// What was approved is not done, since there has been another view in between.
+        /// The approved proposal was not executed, because the view had changed.
         OUTDATED
     }
 }

@@ -6,11 +6,11 @@ import io.faultline.model.observation.PeerObserved.CatchUpBy;
 
 import java.util.BitSet;
 
-/// What it takes to go from one log to another: what is in one alone is undone, and what is in the
-/// other alone is done.
+/// The method and cost of bringing a peer's log in line with another. Depending on how far the logs
+/// have diverged, the transfer consists of operations, changed state entries or a full checkpoint.
 ///
-/// @param missed how many operations are in the other alone
-/// @param sent how many operations or entries are sent
+/// @param missed the number of operations that only the other log has
+/// @param sent the number of operations or entries to transfer
 record CatchUp(CatchUpBy by, int missed, int sent) {
 
     static CatchUp between(OperationLog from, OperationLog to, SharedLog settings) {
@@ -32,7 +32,7 @@ record CatchUp(CatchUpBy by, int missed, int sent) {
                 settings.entries() + to.length() % settings.checkpoint());
     }
 
-    /// Notes what all operations but the first ones have changed.
+    /// Marks the state entries changed by the operations from position `first` on.
     private static void change(BitSet changed, OperationLog log, int first, int entries) {
         for (int i = log.epochs().size() - 1; i >= 0 && log.end(i) > first; i--) {
             var epoch = log.epochs().get(i);

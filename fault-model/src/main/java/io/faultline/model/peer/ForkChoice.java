@@ -6,16 +6,16 @@ import io.faultline.model.network.OperationLog;
 import java.util.Comparator;
 import java.util.SortedMap;
 
-/// Which log stays if peers that were separated have different ones.
+/// The rule that picks the surviving log when peers have diverged during a network partition.
 public enum ForkChoice {
     @Definition("the longest log; ties go to the log that most peers hold")
     SEQUENCE_FIRST,
     @Definition("the log that most peers hold; ties go to the longest")
     MAJORITY_FIRST;
 
-    /// Whose log stays.
+    /// Returns the peer whose log wins.
     ///
-    /// @param logs by the positions of their peers, of which the lowest wins if all else is equal
+    /// @param logs the logs by peer index; the lowest index breaks ties
     int choose(SortedMap<Integer, OperationLog> logs) {
         Comparator<Integer> byLength = Comparator.comparingInt(peer -> logs.get(peer).length());
         Comparator<Integer> byVotes =
@@ -29,7 +29,7 @@ public enum ForkChoice {
                 .orElseThrow();
     }
 
-    /// Peers that have just heard of different operations of one epoch want the same.
+    /// Logs that end in the same epoch count as the same fork, even if their lengths differ.
     private static long votes(SortedMap<Integer, OperationLog> logs, long epoch) {
         return logs.values().stream().filter(log -> log.epoch() == epoch).count();
     }

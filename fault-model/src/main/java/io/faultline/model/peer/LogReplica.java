@@ -27,11 +27,12 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The log of a peer: adds operations to it if its turn has come, or does what others have added.
+/// The actor that keeps one peer's replica of the [SharedLog]. The first peer of a group appends
+/// operations, and the others apply them.
 ///
-/// When peers meet again that were separated, each tells the others what it has, and whom it knows.
-/// Then all choose by the same rule, and peers that have something else get what was chosen. A peer
-/// that has said that it has more than it can send has lied, and is accused.
+/// When separated peers meet again, they exchange summaries of their logs and views, pick one log
+/// by the same [ForkChoice], and catch up with it. A peer that claims a longer log than it can
+/// deliver is accused of cheating.
 @Entity
 public final class LogReplica extends Actor implements Voter {
 
@@ -44,12 +45,12 @@ public final class LogReplica extends Actor implements Voter {
     private final int index;
     private List<LogReplica> all = List.of();
 
-    // On its disk.
+    // Durable state.
     private OperationLog log = OperationLog.EMPTY;
     private long newest; // the number of the last epoch of which it knows
     private int retreats;
 
-    // In its memory.
+    // Volatile state.
     private Doing doing = Doing.WORK;
     private boolean adds;
     private boolean goesBack;
@@ -61,11 +62,11 @@ public final class LogReplica extends Actor implements Voter {
 
     private enum Doing {
         WORK,
-        /// It waits for summaries.
+        /// Waiting for summaries.
         COMPARE,
-        /// It waits for the log of another peer.
+        /// Waiting for another peer's log.
         ASK,
-        /// It takes that over.
+        /// Applying that log.
         CATCH_UP
     }
 
@@ -76,19 +77,18 @@ public final class LogReplica extends Actor implements Voter {
         this.index = peer.host().index();
     }
 
-    /// What it has done.
     @NonEvent
     OperationLog log() {
         return log;
     }
 
-    /// Introduces the logs of all peers, in order of their nodes.
+    /// Sets the replicas of all peers, in node order.
     @NonEvent
     void meet(List<LogReplica> all) {
         this.all = all;
     }
 
-    /// It begins to work. If it has crashed, it does not know what was done since.
+    /// Starts the replica. After a crash, it first compares its log with the others.
     public void start() {
         if (host().isUp()) {
             awaitNext();
@@ -112,7 +112,7 @@ public final class LogReplica extends Actor implements Voter {
                 .forEach(other -> send(all.get(other), message));
     }
 
-    // Adding.
+    // Appending.
 
     private void awaitNext() {
         long period = settings.every().toNanos();
@@ -120,7 +120,7 @@ public final class LogReplica extends Actor implements Voter {
         whileUp(wait, in(Turn.DELIVERY), () -> this.add());
     }
 
-    /// It is time for the next operation.
+    /// Appends the next operation, if this peer is the first of its group.
     public void add() {
         boolean addsNow = doing == Doing.WORK && peer.isFirst();
         if (addsNow) {
@@ -152,7 +152,7 @@ public final class LogReplica extends Actor implements Voter {
 
     // Comparing.
 
-    /// It may be that others have done something else.
+    /// Starts to collect summaries, because the other logs may have diverged.
     @NonEvent
     void compare() {
         if (doing != Doing.COMPARE) {
@@ -170,7 +170,7 @@ public final class LogReplica extends Actor implements Voter {
         }
     }
 
-    /// It goes back to the last checkpoint that enough others have, too.
+    /// Starts a rollback to the last checkpoint that a quorum shares.
     @NonEvent
     void goBack() {
         goesBack = true;
@@ -206,7 +206,7 @@ public final class LogReplica extends Actor implements Voter {
         }
     }
 
-    /// It has waited long enough for the others.
+    /// Ends the collection of summaries, and rolls back or chooses a log.
     public void heardEnough() {
         if (goesBack) {
             goesBack = false;
@@ -252,7 +252,7 @@ public final class LogReplica extends Actor implements Voter {
         request(1);
     }
 
-    /// No answer has come.
+    /// Retries a log request that timed out.
     public void askAgain(int attempt) {
         request(attempt);
     }
@@ -300,7 +300,7 @@ public final class LogReplica extends Actor implements Voter {
                                         whileUp(() -> caughtUp(sent, way))));
     }
 
-    /// It has done what it was sent.
+    /// Adopts the received log, after the time needed to apply it.
     private void caughtUp(PeerLog sent, CatchUp way) {
         if (doing != Doing.CATCH_UP) {
             return;
@@ -336,7 +336,7 @@ public final class LogReplica extends Actor implements Voter {
         newest = Math.max(newest, next.epoch());
     }
 
-    // What others say.
+    // Incoming messages.
 
     @Override
     protected void handle(Message message) {
@@ -356,7 +356,7 @@ public final class LogReplica extends Actor implements Voter {
         }
     }
 
-    /// It says that it has done much more than it has.
+    /// Makes the summaries overstate the length of the log.
     @Override
     @NonEvent
     public Runnable lie(int times, Runnable takesEffect) {
@@ -368,7 +368,7 @@ public final class LogReplica extends Actor implements Voter {
         lie = Optional.empty();
     }
 
-    // What becomes of its node.
+    // Node lifecycle.
 
     @Override
     @NonEvent
@@ -378,7 +378,7 @@ public final class LogReplica extends Actor implements Voter {
         summaries.clear();
     }
 
-    /// Epochs are counted on, so that none has the number of one that is lost.
+    /// Keeps the epoch counter, so that the number of a lost epoch is never reused.
     @Override
     @NonEvent
     public void nodeWiped() {
