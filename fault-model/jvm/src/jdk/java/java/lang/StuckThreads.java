@@ -7,18 +7,19 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.LockOwners;
 import java.util.stream.Stream;
 
-/// Finds the threads of a program that do not get on: those that wait for a lock, and those that
-/// work and never wait.
+/// Finds the threads of a simulated program that make no progress: those that stay blocked on a
+/// lock, and those that spin without ever blocking. It compares each thread's count of pauses
+/// between two calls of [#find].
 public final class StuckThreads {
 
     static final String BUSY = "works on and on without waiting for anything";
 
-    /// How often each has paused, by the number of the thread.
+    /// The pause count of each thread at the last check, by thread id.
     private Map<Long, Integer> before = Map.of();
 
-    /// Those that do what they did when this was last asked.
+    /// Returns the threads that have not moved since the last call.
     ///
-    /// @return what that is, for people, by the names of the threads
+    /// @return a human-readable description, by thread name
     public SortedMap<String, String> find(Thread... threads) {
         var now = new HashMap<Long, Integer>();
         var found = new TreeMap<String, String>();
@@ -36,7 +37,7 @@ public final class StuckThreads {
         return found;
     }
 
-    /// What it does; null if it may well do that for long.
+    /// Describes how a thread is stuck; null if its state is normal for an idle thread.
     private static String what(Thread thread) {
         return switch (thread.getState()) {
             case RUNNABLE -> BUSY;
@@ -51,12 +52,13 @@ public final class StuckThreads {
         };
     }
 
-    /// JMX calls its beans through a class of the JDK that it defines in an unnamed module.
+    /// Whether a frame is application code. JMX calls its beans through a JDK class in an unnamed
+    /// module, which does not count.
     public static boolean isOfProgram(StackTraceElement frame) {
         return frame.getModuleName() == null && !frame.getClassName().startsWith("sun.reflect.");
     }
 
-    /// Where the code of the program stands.
+    /// Returns the innermost frame of application code on a thread's stack.
     public static String line(Thread thread) {
         return Stream.of(thread.getStackTrace())
                 .filter(StuckThreads::isOfProgram)

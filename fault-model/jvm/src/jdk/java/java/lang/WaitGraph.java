@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.LockOwners;
 import java.util.concurrent.locks.LockSupport;
 
-/// The live threads of a program, virtual ones included, and what they wait for. Finds lock cycles,
-/// and programs in which no thread can ever run again.
+/// The wait-for graph of a simulated program's live threads, virtual ones included. It detects
+/// deadlocks (lock cycles), and hangs in which no thread can ever run again.
 public final class WaitGraph {
 
     private final SortedMap<Long, VirtualThread> live = new TreeMap<>();

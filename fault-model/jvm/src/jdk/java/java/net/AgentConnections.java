@@ -6,7 +6,8 @@ import jdk.internal.vm.annotation.Hidden;
 
 import java.lang.invoke.MethodHandle;
 
-/// Opens `http:` URLs with the connection class that the agents of the process have transformed.
+/// Lets the Java agents of a simulated process instrument HTTP calls, by opening `http:` URLs with
+/// the process's own transformed copy of `HttpURLConnection`.
 public final class AgentConnections {
 
     private AgentConnections() {}

@@ -1,12 +1,12 @@
 package java.net;
 
-/// Where programs load classes from.
+/// Releases the jar files that the class loader of a terminated simulated program holds open.
 public final class ClassPaths {
 
     private ClassPaths() {}
 
-    /// Closes the jars of a program that is over. It is not known when its loader is garbage. Those
-    /// from which it has read anything but classes may be open for others, too, and stay so.
+    /// Closes the jars of a terminated program, without waiting for its loader to be collected.
+    /// Jars from which it has read resources may be shared with other programs, and stay open.
     public static void close(ClassLoader loader) {
         if (loader instanceof URLClassLoader own) {
             own.ucp.closeLoaders();

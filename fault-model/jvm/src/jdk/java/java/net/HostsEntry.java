@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.StringTokenizer;
 
-/// A name and its IPv4 address, from a file in the format of `hosts(5)`.
+/// A host name and its IPv4 address, parsed from a simulated host's `/etc/hosts` (`hosts(5)`).
 final class HostsEntry {
 
     final String name;

@@ -6,7 +6,8 @@ import io.faultline.jdk.InPlaceOf;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// The network interfaces of a machine: `lo`, and `eth0` by which others reach it.
+/// Replaces the native methods of `NetworkInterface`, so that a simulated host has two interfaces:
+/// `lo`, and `eth0` with the host's simulated address.
 public final class InterfaceCalls {
 
     private static final int LOOPBACK = 1;
@@ -27,7 +28,7 @@ public final class InterfaceCalls {
                 named("eth0", ETHERNET, address, new Inet4Address(null, address | 0xFFFFFF)));
     }
 
-    /// All machines are in one network, which has the first byte of their addresses.
+    /// Creates an interface. All hosts are in one /8 network.
     private static NetworkInterface named(
             String name, int index, int host, Inet4Address everybody) {
         var address = new Inet4Address(null, host);
@@ -95,7 +96,7 @@ public final class InterfaceCalls {
         return isReal() && NetworkInterface.isP2P0(name, index);
     }
 
-    /// A locally administered one, with the address of the machine in it; `lo` has none.
+    /// Returns a locally administered MAC address that embeds the IP address; `lo` has none.
     @InPlaceOf(NetworkInterface.class)
     @SuppressWarnings("PMD.ReturnEmptyCollectionRatherThanNull") // as the JDK does
     public static byte[] getMacAddr0(byte[] address, String name, int index)

@@ -12,8 +12,9 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Replaces the C library's resolver: a lookup tries the program's own `/etc/hosts`, then the
-/// simulated DNS. The JDK's address cache and resolver providers run unchanged above it.
+/// Replaces the C library's name resolver for simulated programs: a lookup tries the host's
+/// `/etc/hosts`, then the simulated DNS. The JDK's address cache and resolver providers run
+/// unchanged above it.
 public final class NameCalls {
 
     private static final String RESOLVER = "java.net.Inet4AddressImpl";

@@ -7,7 +7,7 @@ import sun.nio.ch.OwnDisk;
 import java.io.FileDescriptor;
 import java.io.IOException;
 
-/// How programs have files stored that they have in memory.
+/// Routes `MappedByteBuffer.force` (`msync`) in a simulated program to its host's simulated disk.
 public final class MappedWrites {
 
     private MappedWrites() {}

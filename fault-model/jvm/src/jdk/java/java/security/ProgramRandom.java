@@ -2,14 +2,15 @@ package java.security;
 
 import io.faultline.jdk.InPlaceOf;
 
-/// Secure chance, which the seed of the run decides in a program.
+/// Makes `SecureRandom` deterministic in simulated programs, by taking its bytes and seeds from the
+/// run's seeded random generator.
 public final class ProgramRandom {
 
     private ProgramRandom() {}
 
     @InPlaceOf(SecureRandomSpi.class)
     public static void engineNextBytes(SecureRandomSpi spi, byte[] bytes) {
-        // This one gives the same for the same seed, and takes it from another one if it has none.
+        // SHA1PRNG is deterministic once seeded, and `seed` below covers its self-seeding.
         if (spi instanceof sun.security.provider.SecureRandom || !fill(bytes)) {
             spi.engineNextBytes(bytes);
         }

@@ -3,8 +3,8 @@ package java.util;
 import java.text.DecimalFormat;
 import java.text.SimpleDateFormat;
 
-/// Recognises the JDK objects that are not thread-safe and have preemption points in their methods.
-/// `CollectionHooks` inserts those points.
+/// Recognises the JDK objects that are not thread-safe, such as `HashMap`, inside whose methods the
+/// scheduler may preempt a thread to expose races. `CollectionHooks` inserts the preemption points.
 public final class UnsynchronizedObjects {
 
     private UnsynchronizedObjects() {}

@@ -6,7 +6,9 @@ import jdk.internal.vm.annotation.Hidden;
 
 import java.lang.reflect.Modifier;
 
-/// The members of guarded classes, as method handles see them. See [ClassGuards].
+/// Method handle support for classes that are reused across runs (see [ClassGuards]). It calls
+/// their static initialisers directly, and reports static fields as `final` although
+/// instrumentation has removed that modifier.
 public final class GuardedMembers {
 
     private GuardedMembers() {}

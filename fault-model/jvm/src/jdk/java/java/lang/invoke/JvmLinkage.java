@@ -4,7 +4,8 @@ import io.faultline.jdk.InPlaceOf;
 
 import jdk.internal.vm.annotation.Hidden;
 
-/// Notices when a call site of the JDK or of Faultline fails to link on a program's thread.
+/// Ends the run with an internal error when an `invokedynamic` call site of the JDK or of Faultline
+/// fails to link on a simulated program's thread.
 ///
 /// The JVM remembers that failure (JVMS 5.4.3), so every later run in it would fail as well, and a
 /// program that catches the error would be blamed for it.

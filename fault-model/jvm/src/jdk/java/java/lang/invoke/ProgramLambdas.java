@@ -11,8 +11,10 @@ import java.lang.constant.MethodTypeDesc;
 import java.lang.invoke.Redirections.Replacement;
 import java.util.function.Consumer;
 
-/// Changes how the generated class of a program's lambda or method reference calls its target. The
-/// class is serialised with the original target.
+/// Patches the classes that the JDK generates for a simulated program's lambdas and method
+/// references, so that they behave like instrumented calls: they invoke Faultline's replacement of
+/// a JDK member, or first wait for the target's static initialiser. Serialization still records the
+/// original target.
 public final class ProgramLambdas {
 
     private ProgramLambdas() {}

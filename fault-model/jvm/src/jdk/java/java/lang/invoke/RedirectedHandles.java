@@ -12,8 +12,8 @@ import java.lang.invoke.MethodHandles.Lookup;
 import java.lang.invoke.Redirections.Replacement;
 import java.lang.invoke.Redirections.Slot;
 
-/// Makes a method handle for a [redirected member][Redirections] run the replacement, while it
-/// still reveals the original member.
+/// Makes a method handle for a [JDK member that Faultline replaces][Redirections] run the
+/// replacement, while it still reveals the original member.
 ///
 /// Every indirect use of a member passes through these methods: `Lookup`, handle constants, method
 /// references, and the accessors of `Method`, `Constructor` and `Field`. The JDK shares those

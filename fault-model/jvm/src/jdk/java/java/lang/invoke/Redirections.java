@@ -3,8 +3,9 @@ package java.lang.invoke;
 import java.util.HashMap;
 import java.util.Map;
 
-/// The members of the JDK that are redirected in programs. The patch generates the rows from the
-/// `@InPlaceOf` annotations and the per-process fields.
+/// The run-time lookup table from JDK members to Faultline's replacements, used to redirect method
+/// handles and reflection. The JDK patcher generates the rows from the `@InPlaceOf` annotations and
+/// the per-process static fields.
 ///
 /// The JDK needs this class to link its first lambda, so it must not contain one.
 final class Redirections {

@@ -2,8 +2,10 @@ package java.lang.ref;
 
 import io.faultline.jdk.InPlaceOf;
 
-/// The queue of a [Cleaner]. That of the JDK cleans up what programs have of the real machine, and
-/// does so whenever it can.
+/// The reference queue of a [Cleaner], which records whether a simulated program created it.
+///
+/// A program's cleaner runs only at deterministic collections. The JDK's own cleaner frees real
+/// resources, and runs whenever the real garbage collector does.
 @InPlaceOf(value = ReferenceQueue.class, in = "jdk.internal.ref.CleanerImpl")
 public class CleanerQueue<T> extends ReferenceQueue<T> {
 

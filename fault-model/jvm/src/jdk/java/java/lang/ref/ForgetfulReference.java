@@ -2,8 +2,10 @@ package java.lang.ref;
 
 import io.faultline.jdk.InPlaceOf;
 
-/// What a handle of a method was last made into. Soft references stay here for as long as the JVM
-/// does, and handles that records of all programs use would hold the classes of one that is over.
+/// A soft reference that behaves like a weak one, used for the `asType` cache of method handles.
+///
+/// Soft references are in practice never cleared here, so a handle that the records of all
+/// simulated programs share would retain the classes of a terminated one.
 @InPlaceOf(value = SoftReference.class, in = "java.lang.invoke.MethodHandle")
 public class ForgetfulReference<T> extends SoftReference<T> {
 

@@ -2,7 +2,8 @@ package java.lang.ref;
 
 import io.faultline.jdk.InPlaceOf;
 
-/// A phantom reference whose object is there until the program [collects][WeaklyReachable].
+/// The replacement for `PhantomReference` in simulated programs. Its referent stays alive until a
+/// [deterministic collection][WeaklyReachable], whenever the real garbage collector runs.
 @InPlaceOf(value = PhantomReference.class, in = InPlaceOf.PROGRAMS)
 @InPlaceOf(value = PhantomReference.class, in = "jdk.internal.ref.PhantomCleanable")
 @InPlaceOf(value = PhantomReference.class, in = "sun.rmi.transport.")

@@ -2,7 +2,8 @@ package java.lang.ref;
 
 import io.faultline.jdk.InPlaceOf;
 
-/// A weak reference whose object is there until the program [collects][WeaklyReachable].
+/// The replacement for `WeakReference` in simulated programs. Its referent stays alive until a
+/// [deterministic collection][WeaklyReachable], whenever the real garbage collector runs.
 @InPlaceOf(value = WeakReference.class, in = InPlaceOf.PROGRAMS)
 @InPlaceOf(value = WeakReference.class, in = "java.util.WeakHashMap")
 @InPlaceOf(value = WeakReference.class, in = "java.util.logging.")

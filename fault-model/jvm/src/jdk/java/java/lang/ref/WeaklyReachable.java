@@ -5,10 +5,11 @@ import io.faultline.jdk.InPlaceOf;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What a program may reach by weak and phantom references alone.
+/// Makes the clearing of a simulated program's weak and phantom references deterministic.
 ///
-/// The collector of the JVM comes at any time, and would make two runs differ. So these objects are
-/// kept until the program asks for a collection, or has made many such references.
+/// The real garbage collector runs at arbitrary times, which would make two runs differ. So the
+/// referents are held strongly, and released for one full collection only when the program calls
+/// `System.gc()` or has created many such references.
 @SuppressWarnings({
     "PMD.DoNotCallGarbageCollectionExplicitly", // The program does.
     "PMD.SingularField", // To be there is what the objects in it are for.
@@ -21,7 +22,7 @@ public final class WeaklyReachable {
     private List<Kept> all = new ArrayList<>();
     private int limit = MANY;
 
-    /// The object of a reference, for as long as there is that.
+    /// Holds a referent strongly for as long as its reference object is alive.
     private static final class Kept extends WeakReference<Reference<Object>> {
         private Object object;
         private ReferenceQueue<? super Object> queue;
@@ -31,7 +32,7 @@ public final class WeaklyReachable {
             this.object = object;
         }
 
-        /// Leaves the object to the collector, which is to say nothing of it.
+        /// Exposes the referent to the collector, and keeps it from enqueueing the reference.
         void release() {
             var reference = get();
             object = null;
@@ -41,7 +42,9 @@ public final class WeaklyReachable {
             }
         }
 
-        /// @return whether the object is still there
+        /// Holds the referent again, or enqueues the reference if it was cleared.
+        ///
+        /// @return whether the referent survived
         boolean restore() {
             var reference = get();
             if (reference == null) {
@@ -56,7 +59,7 @@ public final class WeaklyReachable {
         }
     }
 
-    /// A program has made a reference.
+    /// Registers a reference that the calling program has created.
     @SuppressWarnings("unchecked") // Nothing is asked of the object.
     static void keep(Reference<?> reference, Object object) {
         var jvm = ProgramThreads.jvm();

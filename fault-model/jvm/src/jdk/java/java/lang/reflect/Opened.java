@@ -1,11 +1,12 @@
 package java.lang.reflect;
 
-/// Calls what is private in the JDK, whichever of its modules has it.
+/// Reflection helpers that call private JDK methods and constructors in any module, bypassing
+/// access checks. The replacements in the patched JDK use them.
 public final class Opened {
 
     private Opened() {}
 
-    /// A class of the JDK that can be missing from a smaller one.
+    /// Loads a JDK class from a module that `java.base` cannot refer to directly.
     public static Class<?> type(String name) {
         try {
             return Class.forName(name, true, ClassLoader.getPlatformClassLoader());
@@ -16,12 +17,12 @@ public final class Opened {
 
     /// Calls a static method.
     ///
-    /// @param arguments of the very classes that it names
+    /// @param arguments whose classes must equal the parameter types exactly
     public static Object call(Class<?> type, String method, Object... arguments) {
         return call(null, type, method, arguments);
     }
 
-    /// Calls a method of an object without parameters.
+    /// Calls an instance method that has no parameters.
     public static Object callOn(Object on, String method) {
         return call(on, on.getClass(), method);
     }
@@ -47,7 +48,7 @@ public final class Opened {
         }
     }
 
-    /// Makes an object by the constructor with so many parameters.
+    /// Creates an object with the first constructor that takes this number of arguments.
     public static Object make(Class<?> type, Object... arguments) {
         try {
             for (var found : type.getDeclaredConstructors()) {

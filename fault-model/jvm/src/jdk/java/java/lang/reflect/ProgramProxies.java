@@ -8,7 +8,7 @@ import jdk.internal.vm.annotation.Hidden;
 import java.security.ProtectionDomain;
 import java.util.List;
 
-/// Names the proxy classes of programs. Each process numbers its own.
+/// Gives dynamic proxy classes deterministic names. Each simulated process numbers its own.
 ///
 /// The proxies of the JDK's class loaders are shared by all processes and runs, so their names must
 /// not depend on which process asked first, or in which order.

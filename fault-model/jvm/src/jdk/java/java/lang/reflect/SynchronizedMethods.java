@@ -1,7 +1,8 @@
 package java.lang.reflect;
 
-/// Shows the `synchronized` modifier of a program's methods, which `ProgramMethods` has replaced
-/// with a block and marked with a default value. The default `serialVersionUID` depends on it.
+/// Restores the `synchronized` modifier in reflection, for methods that instrumentation has
+/// rewritten to use a `synchronized` block. The default `serialVersionUID` depends on the modifier.
+/// `ProgramMethods` marks such methods with an annotation default value.
 public final class SynchronizedMethods {
 
     private SynchronizedMethods() {}

@@ -4,10 +4,11 @@ import io.faultline.jdk.InPlaceOf;
 
 import jdk.internal.access.JavaUtilConcurrentTLRAccess;
 
-/// Lets striped counters choose a cell without `ThreadLocalRandom`.
+/// Makes the striped counters of `ConcurrentHashMap` and `LongAdder` choose a cell by thread id
+/// instead of `ThreadLocalRandom`, to keep runs deterministic.
 ///
 /// A counter starts to use cells when two threads of the JVM happen to race on it. All processes
-/// share some counters, such as that of the table of method types. Seeding the generator there
+/// share some counters, such as the one in the table of method types. Seeding the generator there
 /// would depend on that race, and would link lambdas while one is being linked.
 public final class CounterProbes {
 

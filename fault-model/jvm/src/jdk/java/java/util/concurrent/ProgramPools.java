@@ -2,17 +2,17 @@ package java.util.concurrent;
 
 import io.faultline.jdk.InPlaceOf;
 
-/// Pools of threads that a program has for itself.
+/// Gives each simulated program its own common `ForkJoinPool` and its own numbering of pools.
 public final class ProgramPools {
 
     private ProgramPools() {}
 
-    /// The common pool.
+    /// Creates a common pool.
     public static ForkJoinPool common() {
         return new ForkJoinPool((byte) 0);
     }
 
-    /// Pools are numbered in their names.
+    /// Returns the next pool number, which appears in thread names.
     @InPlaceOf(ForkJoinPool.class)
     public static int getAndAddPoolIds(int more) {
         var jvm = ProgramThreads.jvm();

@@ -13,7 +13,8 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
-/// Lets programs find the functions of the simulated C library, and no others.
+/// Replaces native symbol lookup (`SymbolLookup`) so that simulated programs find only the
+/// functions of the simulated C library.
 public final class ProgramSymbols {
 
     private ProgramSymbols() {}

@@ -11,7 +11,8 @@ import java.io.File;
 import java.io.IOException;
 import java.util.function.ToLongFunction;
 
-/// One process's copy of a JNI library. The JVM unloads it when its class loader is collected.
+/// One simulated process's private copy of a JNI library, so that processes share no native state.
+/// The JVM unloads it when its class loader is collected.
 public final class PrivateLibrary extends NativeLibraries.NativeLibraryImpl {
 
     private final ToLongFunction<String> replacements;

@@ -4,7 +4,8 @@ import io.faultline.jdk.InPlaceOf;
 
 import jdk.internal.vm.annotation.Hidden;
 
-/// Makes `Unsafe` report and initialise guarded classes as [ClassGuards] sees them.
+/// Replaces the class initialisation methods of `Unsafe`, so that they follow Faultline's own
+/// initialisation state for classes that are reused across runs (see [ClassGuards]).
 public final class GuardedUnsafe {
 
     private GuardedUnsafe() {}

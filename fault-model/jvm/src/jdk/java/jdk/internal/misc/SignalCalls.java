@@ -2,12 +2,13 @@ package jdk.internal.misc;
 
 import io.faultline.jdk.InPlaceOf;
 
-/// Signals that a program handles: it gets those only that it raises itself.
+/// Replaces `Signal` handling for simulated programs. No real handler is installed, so a handler
+/// runs only for signals that the program raises itself.
 public final class SignalCalls {
 
     private SignalCalls() {}
 
-    /// @return that the signal was not handled before
+    /// @return 0, which means that the signal had the default handler
     @InPlaceOf(value = Signal.class, forPrograms = true)
     public static long handle0(int signal, long handler) {
         return 0;
@@ -18,7 +19,7 @@ public final class SignalCalls {
         Signal.dispatch(signal);
     }
 
-    /// The JDK has a signal handled by a thread of the operating system.
+    /// Runs the handler on a simulated thread, where the JDK would start an OS thread.
     @InPlaceOf(value = Thread.class, member = "start", in = "jdk.internal.misc.Signal")
     public static void start(Thread thread) {
         if (ProgramThreads.isHere()) {

@@ -8,8 +8,8 @@ import java.lang.module.ModuleReader;
 import java.net.URI;
 import java.util.Optional;
 
-/// Gives a program the JDK's own class files when it reads them as resources, as bytecode libraries
-/// do. The patched ones are in a jar that it cannot open.
+/// Gives a simulated program the unpatched JDK class files when it reads them as resources, as
+/// bytecode libraries do. The patched ones are in a jar that it cannot open.
 public final class OriginalClassFiles {
 
     private static final String LOADER = "jdk.internal.loader.BuiltinClassLoader";

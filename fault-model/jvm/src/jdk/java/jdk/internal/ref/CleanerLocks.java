@@ -4,10 +4,11 @@ import io.faultline.jdk.InPlaceOf;
 
 import jdk.internal.vm.Continuation;
 
-/// Takes the monitors that programs share with the JVM's cleaner and reference handler threads.
+/// Pins a simulated thread while it takes the monitors that it shares with the JVM's cleaner and
+/// reference handler threads.
 ///
-/// Those threads run whenever the real garbage collector has. A program's thread that met one of
-/// them would be descheduled at a point that no seed determines, and might never be woken. A pinned
+/// Those threads run after every real garbage collection. A program's thread that contended with
+/// one would be descheduled at a point that no seed determines, and might never be woken. A pinned
 /// thread blocks its carrier instead, which the simulation does not notice.
 public final class CleanerLocks {
 

@@ -4,7 +4,8 @@ import io.faultline.jdk.InPlaceOf;
 
 import java.lang.reflect.Executable;
 
-/// Notices when reflection calls a member of a guarded class without a method handle.
+/// Invalidates the run when reflection natively calls a member of a reused class that is not yet
+/// initialised. Such a call uses no method handle, so it bypasses the initialisation guards.
 public final class NativeAccessors {
 
     private NativeAccessors() {}

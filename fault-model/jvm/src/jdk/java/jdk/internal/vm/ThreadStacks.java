@@ -9,7 +9,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Takes a thread dump of a program without changing its run.
+/// Takes a thread dump of a simulated program without affecting its run.
 ///
 /// `Thread.getStackTrace` would change the run, because it schedules a runnable virtual thread
 /// again. Objects are compared by identity, because hashing one would change later hash codes.

@@ -7,7 +7,8 @@ import jdk.internal.misc.InnocuousThread;
 import java.io.IOException;
 import java.util.concurrent.ExecutorService;
 
-/// What asynchronous channels have in common, which is once in a JVM: each program has its own.
+/// Gives each simulated program its own default channel group and thread pool for asynchronous NIO
+/// channels, which the JDK would share across the JVM.
 public final class AsynchronousCalls {
 
     private EPollPort port;
@@ -15,10 +16,10 @@ public final class AsynchronousCalls {
     private int threads;
 
     AsynchronousCalls() {
-        // Most programs have no such channel, so its threads start with the first.
+        // Most programs open no such channel, so the threads start lazily.
     }
 
-    /// Those of the program of the calling thread; null if it belongs to none.
+    /// Returns the calling program's instance; null outside a program.
     private static AsynchronousCalls own() {
         var own = Descriptors.own();
         return own == null ? null : own.asynchronous();

@@ -1,6 +1,7 @@
 package sun.nio.ch;
 
-/// A system call that blocks for a fixed time, and that an interrupt does not end.
+/// Simulates an uninterruptible system call, such as a DNS query, that blocks for a fixed virtual
+/// time. It waits on a descriptor that never becomes ready.
 public final class BlockingCall extends Descriptor {
 
     private BlockingCall() {}

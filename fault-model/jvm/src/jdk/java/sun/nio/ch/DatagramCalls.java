@@ -12,12 +12,12 @@ import jdk.internal.misc.Unsafe;
 import java.io.FileDescriptor;
 import java.io.IOException;
 
-/// The system calls on sockets of UDP.
+/// Replaces the native methods behind `DatagramChannel` with calls to the simulated UDP sockets.
 public final class DatagramCalls {
 
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
 
-    // `struct sockaddr_in` of Linux: the port and the address are in the order of the network.
+    // Linux's `struct sockaddr_in`: the port and the address are in network byte order.
     private static final short AF_INET = 2;
     private static final int PORT = 2;
     private static final int HOST = 4;

@@ -8,10 +8,13 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/// Something that a program has open: a socket, a selector, one end of a pipe.
+/// A simulated file descriptor: a socket, an epoll instance, an eventfd or one end of a pipe.
+///
+/// Subclasses report readiness as `poll` events. This class parks threads until an event is ready,
+/// and notifies the [PollSet]s that contain the descriptor.
 abstract class Descriptor {
 
-    /// For as long as it takes.
+    /// No timeout.
     static final long FOREVER = -1;
 
     private static final int ALWAYS = SocketCalls.ERROR | SocketCalls.HANGUP;
@@ -30,10 +33,10 @@ abstract class Descriptor {
         }
     }
 
-    /// What can be done without waiting, as in [SocketCalls#ready].
+    /// Returns the ready events, as in [SocketCalls#ready].
     abstract int ready();
 
-    /// The program needs it no longer.
+    /// Releases the underlying resource.
     abstract void close();
 
     /// Blocks the thread that has closed it, where `close` blocks on Linux.
@@ -45,7 +48,7 @@ abstract class Descriptor {
         return ready() & (events | ALWAYS);
     }
 
-    /// To be called whenever [#ready] may be different.
+    /// Wakes waiters and poll sets. Must be called whenever [#ready] may have changed.
     final void changed() {
         for (int i = 0; i < waiters.size(); i++) {
             var waiter = waiters.get(i);
@@ -58,10 +61,9 @@ abstract class Descriptor {
         }
     }
 
-    /// Has the calling thread wait as one of the operating system does, which an interrupt does not
-    /// wake up.
+    /// Blocks uninterruptibly until an event is ready, like a platform thread in `poll`.
     ///
-    /// @return those of the events that there are; 0 after `nanos`, or if it was stopped
+    /// @return the ready events; 0 after `nanos`, or if the wait was stopped
     final int await(int events, long nanos) {
         long end = Clocks.nanoTime() + nanos;
         var waiter = new Waiter(events);
@@ -89,9 +91,9 @@ abstract class Descriptor {
         }
     }
 
-    /// Has the calling thread wait once, as virtual threads do. It has to look why it goes on.
+    /// Parks once, as a virtual thread does. The caller must check why it woke up.
     ///
-    /// @param nanos 0 for as long as it takes
+    /// @param nanos the timeout; 0 for none
     final void awaitOnce(int events, long nanos, BooleanSupplier isOpen) {
         var waiter = new Waiter(events);
         waiters.add(waiter);
@@ -108,7 +110,7 @@ abstract class Descriptor {
         }
     }
 
-    /// Has threads that wait for some events do so no longer.
+    /// Ends the waits for any of these events.
     final void stopWaiting(int events) {
         for (var waiter : waiters) {
             if ((waiter.events & events) != 0) {
@@ -126,7 +128,7 @@ abstract class Descriptor {
         members.remove(member);
     }
 
-    /// It is in no [PollSet] any more.
+    /// Removes this descriptor from every [PollSet].
     final void leaveAll() {
         List.copyOf(members).forEach(PollSet.Member::leave);
     }

@@ -10,8 +10,10 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// What a program has open, by number. What it has open on the real machine, its files, has smaller
-/// numbers, and is none of this.
+/// The file descriptor table of one simulated process, for its sockets, selectors and pipes.
+///
+/// Simulated descriptors are numbered above 2^20. Smaller numbers are real descriptors, such as
+/// those of files, and are not in this table.
 public final class Descriptors {
 
     private static final int FIRST = 1 << 20;
@@ -20,7 +22,7 @@ public final class Descriptors {
     private final AsynchronousCalls asynchronous = new AsynchronousCalls();
     private int last = FIRST;
 
-    /// Those of the program of the calling thread; null if it belongs to none.
+    /// Returns the calling program's table; null outside a program.
     static Descriptors own() {
         var jvm = ProgramThreads.jvm();
         return jvm == null ? null : jvm.descriptors();
@@ -30,7 +32,7 @@ public final class Descriptors {
         return asynchronous;
     }
 
-    /// Whether the calling thread belongs to a program, so that what it opens is kept here.
+    /// Whether the calling thread belongs to a program, and so gets simulated descriptors.
     static boolean areOwn() {
         return own() != null;
     }
@@ -47,22 +49,22 @@ public final class Descriptors {
         return SharedSecrets.getJavaIOFileDescriptorAccess().get(file);
     }
 
-    /// @return its number
+    /// Adds a descriptor to the calling program's table, and returns its number.
     static int add(Descriptor descriptor) {
         var own = own();
         own.open.put(++own.last, descriptor);
         return own.last;
     }
 
-    /// What has a number; null if it is closed.
+    /// Looks up a descriptor by number; null if it is closed.
     static Descriptor find(int number) {
         var own = own();
         return own == null ? null : own.open.get(number);
     }
 
-    /// What has a number.
+    /// Looks up a descriptor of a given type.
     ///
-    /// @throws SocketException if it is closed, or something else
+    /// @throws SocketException if it is closed, or of another type
     static <D extends Descriptor> D get(Class<D> kind, FileDescriptor file) throws SocketException {
         var found = find(number(file));
         if (!kind.isInstance(found)) {
@@ -71,7 +73,7 @@ public final class Descriptors {
         return kind.cast(found);
     }
 
-    /// Closes what has a number, if it is still open.
+    /// Closes a descriptor, if it is still open.
     static void close(int number) {
         var own = own();
         var found = own == null ? null : own.open.remove(number);
@@ -89,7 +91,7 @@ public final class Descriptors {
         });
     }
 
-    /// The program has ended, or was killed: the operating system closes all that it had open.
+    /// Closes all descriptors, as the OS does when a process exits or is killed.
     public void closeAll() {
         var all = List.copyOf(open.values());
         open.clear();

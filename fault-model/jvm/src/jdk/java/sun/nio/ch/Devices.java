@@ -11,9 +11,9 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 
-/// The simulated devices that one program has open. The real call goes to `/dev/zero` or
-/// `/dev/null`; afterwards, bytes that were read are replaced with seeded random ones, and bytes
-/// that were written are printed.
+/// Simulates `/dev/urandom`, `/dev/stdout` and `/dev/stderr` for one program. The real call goes to
+/// `/dev/zero` or `/dev/null`; afterwards, bytes that were read are replaced with seeded random
+/// ones, and bytes that were written go to the process's output.
 public final class Devices {
 
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
@@ -59,12 +59,12 @@ public final class Devices {
         return (byte) (ProgramThreads.jvm().chance() >>> Integer.SIZE);
     }
 
-    /// The result of reading one byte.
+    /// Filters the result of reading one byte.
     public static int read(FileDescriptor file, int one) {
         return is(file, Folder.RANDOM_DEVICE) ? Byte.toUnsignedInt(randomByte()) : one;
     }
 
-    /// Bytes have been read into an array.
+    /// Replaces the bytes just read into an array, if the file is the random device.
     ///
     /// @return `count`
     public static int read(FileDescriptor file, byte[] bytes, int from, int count) {

@@ -2,7 +2,7 @@ package sun.nio.ch;
 
 import io.faultline.jdk.TimeSlice;
 
-/// Charges a thread for system calls that find nothing to do.
+/// Charges a simulated thread CPU time for non-blocking system calls that find nothing ready.
 ///
 /// Such a call takes about half a microsecond, far more than an iteration of a plain loop. Without
 /// this charge, a loop that polls would make that many more calls per virtual second than on Linux.

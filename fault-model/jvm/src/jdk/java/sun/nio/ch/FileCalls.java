@@ -11,7 +11,8 @@ import java.io.FileDescriptor;
 import java.io.IOException;
 import java.nio.channels.ReadableByteChannel;
 
-/// The system calls by which channels read and change files, and have them stored.
+/// Routes the native methods behind `FileChannel` (read, write, truncate, fsync, mmap and transfer)
+/// through the simulated disk of the calling program's host.
 public final class FileCalls {
 
     private static final int READ_AND_WRITE = 1;
@@ -102,7 +103,7 @@ public final class FileCalls {
                                         file, vectors, shorten(vectors, count, most)));
     }
 
-    /// Cuts an array of `struct iovec` to a number of bytes. The JDK fills it anew for each call.
+    /// Cuts an array of `struct iovec` to a number of bytes. The JDK refills it for each call.
     ///
     /// @return how many elements remain
     private static int shorten(long vectors, int count, long most) {
@@ -156,8 +157,8 @@ public final class FileCalls {
         return UnixFileDispatcherImpl.unmap0(address, length);
     }
 
-    /// Between files and sockets of programs the operating system cannot copy by itself; the JDK
-    /// then reads and writes.
+    /// Disables in-kernel copying for simulated files and sockets; the JDK falls back to reading
+    /// and writing.
     @InPlaceOf(FileDispatcherImpl.class)
     public static long transferTo0(
             FileDescriptor from, long position, long count, FileDescriptor to, boolean append) {

@@ -11,15 +11,16 @@ import java.net.NoRouteToHostException;
 import java.net.PortUnreachableException;
 import java.net.SocketException;
 
-/// What the native code of the JDK throws if a system call of Linux fails.
+/// Converts the `errno` results of simulated socket calls into the exceptions and status codes that
+/// the JDK's native code produces on Linux.
 final class LinuxExceptions {
 
     private LinuxExceptions() {}
 
-    /// For everything but reading and writing.
+    /// Checks the result of any call other than a read or write.
     ///
-    /// @param result of a call: a number of [Errno] with a minus before it, if it failed
-    /// @return the same if it did not
+    /// @param result a negated [Errno] if the call failed
+    /// @return `result`, if the call succeeded
     static int check(int result) throws IOException {
         if (result >= 0) {
             return result;
@@ -33,9 +34,9 @@ final class LinuxExceptions {
         };
     }
 
-    /// For reading from a connection.
+    /// Checks the result of reading from a connection.
     ///
-    /// @return how many bytes, or a number of [IOStatus]
+    /// @return the number of bytes, or an [IOStatus] code
     static int checkRead(int result, int wanted) throws IOException {
         return switch (result) {
             case 0 -> wanted == 0 ? 0 : IOStatus.EOF;
@@ -45,9 +46,9 @@ final class LinuxExceptions {
         };
     }
 
-    /// For writing, and for datagrams.
+    /// Checks the result of a write or of a datagram transfer.
     ///
-    /// @return how many bytes, or a number of [IOStatus]
+    /// @return the number of bytes, or an [IOStatus] code
     static int checkTransfer(int result) throws IOException {
         if (result >= 0) {
             return result;

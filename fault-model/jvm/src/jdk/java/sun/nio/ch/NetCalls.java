@@ -20,7 +20,9 @@ import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.net.SocketOption;
 
-/// The system calls on sockets, below `java.net` and `java.nio.channels`.
+/// Replaces the native socket methods behind `java.net` and `java.nio.channels` (bind, listen,
+/// connect, accept, options) with calls to the simulated network stack. Calls on real descriptors
+/// go to the JDK.
 public final class NetCalls {
 
     private static final int SOL_SOCKET = 1;
@@ -43,7 +45,7 @@ public final class NetCalls {
         throw new SocketException(Errno.text(Errno.EOPNOTSUPP));
     }
 
-    /// The machines have no IPv6.
+    /// Converts an IPv4 address; simulated hosts have no IPv6.
     static int host(InetAddress address) throws SocketException {
         if (address instanceof Inet4Address) {
             return Net.inet4AsInt(address);
@@ -121,7 +123,7 @@ public final class NetCalls {
         return true;
     }
 
-    /// The same for an asynchronous channel.
+    /// Completes the connect of an asynchronous channel.
     @InPlaceOf(UnixAsynchronousSocketChannelImpl.class)
     public static void checkConnect(int number) throws IOException {
         if (Descriptors.isReal(number)) {
@@ -149,7 +151,7 @@ public final class NetCalls {
         return 1;
     }
 
-    /// An end that is not connected has nothing to end.
+    /// Ignores `ENOTCONN`: an unconnected socket has nothing to shut down.
     @InPlaceOf(Net.class)
     public static void shutdown(FileDescriptor file, int how) throws IOException {
         if (Descriptors.isReal(file)) {
@@ -290,15 +292,15 @@ public final class NetCalls {
         return LinuxExceptions.checkTransfer(call(() -> socket.writeUrgent(value)));
     }
 
-    // What the machines do not have
+    // Unsupported features
 
-    /// There are no sockets of the file system.
+    /// Simulated hosts have no Unix domain sockets.
     @InPlaceOf(UnixDomainSockets.class)
     public static boolean isSupported() {
         return !Descriptors.areOwn() && UnixDomainSockets.isSupported();
     }
 
-    // Groups of machines: there is one interface by which these are reached.
+    // Multicast: only one interface supports it.
 
     @InPlaceOf(Net.class)
     public static int joinOrDrop4(boolean joins, FileDescriptor file, int group, int by, int source)

@@ -25,7 +25,11 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 
-/// What a program does to the [Disk] of its machine.
+/// One simulated process's access to its host's simulated [Disk].
+///
+/// The data lives in real files. The replaced JDK file calls go through this class, which announces
+/// each change to the disk first, applies its errors and short writes, and parks the calling thread
+/// during an fsync or an injected stall.
 public final class OwnDisk {
 
     private static final JavaIOFileDescriptorAccess DESCRIPTORS =
@@ -66,7 +70,7 @@ public final class OwnDisk {
         void apply(int from, int length) throws IOException;
     }
 
-    /// That of the program that calls; null if it belongs to none that has one.
+    /// Returns the calling program's instance; null outside a program, or if it has no disk.
     public static OwnDisk here() {
         var jvm = ProgramThreads.jvm();
         return jvm == null ? null : jvm.disk();
@@ -97,7 +101,7 @@ public final class OwnDisk {
         return ProgramThreads.outside(task);
     }
 
-    /// A file is about to be read, which its disk may refuse.
+    /// Throws if the disk fails the read that is about to happen.
     public static void beforeReading(FileDescriptor file) throws IOException {
         var own = here();
         if (own != null && own.disk.isFailing()) {
@@ -176,7 +180,7 @@ public final class OwnDisk {
         }
     }
 
-    /// Writes where a file stands, or at its end if that is how it was opened.
+    /// Writes at the current position, or at the end if the file was opened for appending.
     public static long write(FileDescriptor file, long length, Change write) throws IOException {
         return write(file, CURRENT, length, write);
     }
@@ -261,16 +265,16 @@ public final class OwnDisk {
         }
     }
 
-    /// Removes all that is in a file that has just been opened.
+    /// Truncates a file that has just been opened.
     public void empty(FileDescriptor file) throws IOException {
         if (!isDevice(file) && UnixFileDispatcherImpl.size0(file) > 0) {
             change(file, inode(file), 0, Disk.ALL, _ -> UnixFileDispatcherImpl.truncate0(file, 0));
         }
     }
 
-    /// A file is about to be opened and emptied.
+    /// Called before a file is opened with truncation.
     ///
-    /// @param real its path
+    /// @param real its real path
     public void beforeEmptying(String real) {
         if (outside(() -> new File(real).length()) > 0) {
             mayStall("truncation", real);
@@ -303,16 +307,16 @@ public final class OwnDisk {
         return file.valid() && special.get(DESCRIPTORS.get(file));
     }
 
-    /// Has a file stored, and waits for that.
+    /// Performs an fsync, and waits for it.
     ///
-    /// @return 0, or a number of [Errno] with a minus before it
+    /// @return 0, or a negated [Errno]
     public int force(FileDescriptor file, SyncMode mode) throws IOException {
         mayStall("fsync", path(file));
         var key = inode(file);
         return store(stored -> description(file).force(key, path(file), mode, 0, Disk.ALL, stored));
     }
 
-    /// Has the part of a file stored that is in memory, and waits for that.
+    /// Performs an `msync` of a memory-mapped range, and waits for it.
     public void forceMemory(long address, long length) throws IOException {
         check(store(stored -> disk.force(address, length, stored)));
     }
@@ -336,7 +340,7 @@ public final class OwnDisk {
         });
     }
 
-    /// A thread that waits until something is stored, even if it is interrupted.
+    /// A thread's uninterruptible wait for a disk operation.
     private static final class Wait {
         private final Thread thread = Thread.currentThread();
         private boolean isOver;

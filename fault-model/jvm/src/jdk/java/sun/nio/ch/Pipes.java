@@ -7,14 +7,15 @@ import io.faultline.jdk.SocketCalls;
 import java.io.FileDescriptor;
 import java.io.IOException;
 
-/// Pipes, and the counters by which selectors are woken up.
+/// Simulates pipes and `eventfd`, which selectors use for wake-ups, in memory. It also replaces the
+/// JDK's native methods that close a descriptor.
 public final class Pipes {
 
     private Pipes() {}
 
-    /// What both ends of a pipe share.
+    /// The ring buffer that both ends of a pipe share.
     private static final class Buffer {
-        /// As much as Linux has room for.
+        /// The default pipe capacity on Linux.
         private static final int SIZE = 65_536;
 
         private final byte[] bytes = new byte[SIZE];
@@ -24,7 +25,7 @@ public final class Pipes {
         private Descriptor sink;
     }
 
-    /// The end of a pipe from which is read.
+    /// The read end of a pipe.
     private static final class Source extends Descriptor implements Stream {
         private final Buffer buffer;
 
@@ -70,7 +71,7 @@ public final class Pipes {
         }
     }
 
-    /// The end of a pipe to which is written.
+    /// The write end of a pipe.
     private static final class Sink extends Descriptor implements Stream {
         private final Buffer buffer;
 
@@ -114,7 +115,7 @@ public final class Pipes {
         }
     }
 
-    /// Says only whether it has been set: `eventfd`.
+    /// An `eventfd`, reduced to whether it has been signalled.
     private static final class Counter extends Descriptor {
         private boolean isSet;
 
@@ -163,7 +164,7 @@ public final class Pipes {
                         : IOStatus.UNAVAILABLE;
     }
 
-    /// Reads all that there is.
+    /// Reads and discards all available data.
     @InPlaceOf(IOUtil.class)
     public static boolean drain(int number) throws IOException {
         if (Descriptors.isReal(number)) {
@@ -190,7 +191,7 @@ public final class Pipes {
                         : 0;
     }
 
-    /// Nothing here ever blocks: a thread that has to wait asks for that.
+    /// Simulated descriptors are always non-blocking: a thread waits by polling them.
     @InPlaceOf(IOUtil.class)
     public static void configureBlocking(FileDescriptor file, boolean blocking) throws IOException {
         if (Descriptors.isReal(file)) {

@@ -9,12 +9,14 @@ import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/// How threads of programs wait for sockets and selectors.
+/// Replaces the JDK's `poll` and `epoll` calls, so that the threads of a simulated program wait for
+/// sockets and selectors in virtual time.
 public final class PollCalls {
 
     private PollCalls() {}
 
-    /// Threads that a program has made as those of the operating system wait as these do.
+    /// Makes the threads that a program created as platform threads take the JDK's code paths for
+    /// platform threads.
     @InPlaceOf(value = Thread.class, member = "isVirtual", in = "sun.nio.ch.SelChImpl")
     @InPlaceOf(value = Thread.class, member = "isVirtual", in = "sun.nio.ch.NioSocketImpl")
     @InPlaceOf(value = Thread.class, member = "isVirtual", in = "sun.nio.ch.EPollSelectorImpl")

@@ -12,11 +12,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 
-/// A set of descriptors of which events are asked for together, as `epoll` has it: below selectors
-/// and asynchronous channels.
+/// A simulated `epoll` instance, which backs selectors and asynchronous channels.
 ///
-/// Only those are looked at of which something has changed since nothing was found to be ready. Who
-/// was told of last comes last the next time.
+/// Like Linux, it keeps a ready list, and checks only the descriptors that have changed since they
+/// were last found idle. A reported descriptor moves to the end of that list.
 final class PollSet extends Descriptor {
 
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
@@ -52,9 +51,9 @@ final class PollSet extends Descriptor {
         }
     }
 
-    /// Changes it, as `epoll_ctl` does.
+    /// Implements `epoll_ctl`.
     ///
-    /// @return 0, or a number of [Errno]
+    /// @return 0, or an [Errno]
     int control(int operation, int number, int events) {
         var member = members.get(number);
         if (operation == EPoll.EPOLL_CTL_ADD) {
@@ -77,9 +76,9 @@ final class PollSet extends Descriptor {
         return 0;
     }
 
-    /// Writes events to an array in memory, as `epoll_wait` does.
+    /// Writes the ready events to a native array, as `epoll_wait` does.
     ///
-    /// @return how many
+    /// @return the number of events
     int take(long array, int most) {
         int count = 0;
         for (var member : List.copyOf(candidates)) {

@@ -11,8 +11,8 @@ import io.faultline.jdk.Sockets;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
 
-/// Implements `InetAddress.isReachable` as the JDK does for an unprivileged process: it connects to
-/// the echo port, and counts a refusal as an answer.
+/// Implements `InetAddress.isReachable` on the simulated network, as the JDK does for an
+/// unprivileged process: it connects to the echo port, and counts a refusal as a response.
 public final class Reachability {
 
     private Reachability() {}

@@ -5,7 +5,8 @@ import io.faultline.jdk.TcpCalls;
 
 import java.util.function.IntSupplier;
 
-/// An open socket of a program.
+/// The file descriptor of a simulated TCP or UDP socket. It forwards a program's calls to the
+/// simulated network stack, and wakes waiting threads when readiness changes.
 final class SocketDescriptor extends Descriptor implements Stream {
 
     private final SocketCalls calls;
@@ -15,12 +16,12 @@ final class SocketDescriptor extends Descriptor implements Stream {
         calls.watch(this::changed);
     }
 
-    /// What the operating system does with it.
+    /// The socket in the simulated network stack.
     SocketCalls calls() {
         return calls;
     }
 
-    /// Calls the operating system.
+    /// Makes a simulated system call, on the simulator's thread.
     static int call(IntSupplier call) {
         return ProgramThreads.outside(call::getAsInt);
     }

@@ -12,7 +12,8 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.channels.spi.SelectorProvider;
 
-/// Records that a program has asked for a Unix domain or IPv6 socket, which its host lacks.
+/// Records that a program has tried to open a Unix domain or IPv6 socket, which simulated hosts do
+/// not support, so that a later failure can be attributed to that limitation.
 public final class SocketFamilies {
 
     private SocketFamilies() {}

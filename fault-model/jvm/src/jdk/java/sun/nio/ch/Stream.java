@@ -1,7 +1,7 @@
 package sun.nio.ch;
 
-/// What can be read and written as `read` and `write` do, without waiting. What fails returns a
-/// number of [io.faultline.jdk.Errno] with a minus before it.
+/// A simulated descriptor (socket or pipe) with non-blocking `read` and `write` system calls. Both
+/// return a byte count, or a negated [io.faultline.jdk.Errno] on failure.
 interface Stream {
 
     int read(byte[] to, int offset, int length);

@@ -7,7 +7,8 @@ import jdk.internal.misc.Unsafe;
 import java.io.FileDescriptor;
 import java.io.IOException;
 
-/// Reading and writing of sockets and pipes, between the memory of the program and arrays.
+/// Replaces the JDK's native `read`, `write`, `readv` and `writev` for simulated sockets and pipes.
+/// It copies between the JDK's native buffers and the byte arrays that the simulator uses.
 public final class Transfers {
 
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
@@ -16,17 +17,17 @@ public final class Transfers {
     /// The size of `struct iovec`: an address and a length.
     private static final int VECTOR = 2 * Long.BYTES;
 
-    /// No call moves more, so that no array is larger.
+    /// The most bytes that one call transfers, which bounds the temporary array.
     private static final int MOST = 1 << 20;
 
     private Transfers() {}
 
-    /// What reads or writes so many bytes of an array.
+    /// Reads into or writes from the first `length` bytes of an array.
     interface Call {
         int apply(byte[] bytes, int length) throws IOException;
     }
 
-    /// Reads into memory.
+    /// Reads into native memory.
     static int read(long address, int length, Call call) throws IOException {
         var bytes = new byte[Math.min(length, MOST)];
         int count = call.apply(bytes, bytes.length);
@@ -36,7 +37,7 @@ public final class Transfers {
         return count;
     }
 
-    /// Writes what is in memory.
+    /// Writes from native memory.
     static int write(long address, int length, Call call) throws IOException {
         var bytes = new byte[Math.min(length, MOST)];
         UNSAFE.copyMemory(null, address, bytes, FIRST, bytes.length);
@@ -47,7 +48,7 @@ public final class Transfers {
         int apply(long address, int length) throws IOException;
     }
 
-    /// Does with each part of memory what is done with one, until one is not done whole.
+    /// Transfers each element of an `iovec` array in turn, and stops at the first short transfer.
     private static long each(long vectors, int count, Part part) throws IOException {
         long all = 0;
         for (int i = 0; i < count; i++) {

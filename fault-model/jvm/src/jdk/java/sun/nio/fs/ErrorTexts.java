@@ -3,9 +3,9 @@ package sun.nio.fs;
 import io.faultline.jdk.Errno;
 import io.faultline.jdk.InPlaceOf;
 
-/// The messages of failed `java.nio.file` calls. The JDK's `strerror` describes the thread's latest
-/// real error whatever number it is given, which is wrong for simulated errors and after the system
-/// calls of the simulated disk.
+/// Replaces `strerror` for the messages of failed `java.nio.file` calls in simulated programs. The
+/// JDK's version describes the thread's latest real error whatever number it is given, which is
+/// wrong for simulated errors and after the system calls of the simulated disk.
 public final class ErrorTexts {
 
     private ErrorTexts() {}

@@ -8,11 +8,11 @@ import sun.nio.ch.OwnDisk;
 
 import java.util.List;
 
-/// What programs are told of their files and of the disk these are on: times by the clock of the
-/// machine, and nothing of the real one.
+/// Makes the file and file system attributes that a simulated program sees deterministic:
+/// timestamps follow the host's virtual clock, and owner, capacity and mount table are fixed.
 ///
-/// A file has the time when it was last written to. Where that is not known, as with folders, it is
-/// the time when a program first looks at what has changed.
+/// A file's timestamps are the time of its last write. Where that is unknown, as for directories,
+/// they are the time at which a program first reads the attributes after the change.
 public final class FileAttributes {
 
     private static final long SECOND = 1_000_000_000;
@@ -83,9 +83,9 @@ public final class FileAttributes {
         attributes.birthtime_available = false;
     }
 
-    /// A program has opened a file, and perhaps made it by that.
+    /// Timestamps a file that a program has opened, if the call created it.
     ///
-    /// @return whether it is a regular file, and no device such as `/dev/null`
+    /// @return whether it is a regular file, as opposed to a device such as `/dev/null`
     public static boolean opened(int file) {
         try {
             var attributes = UnixFileAttributes.get(file);
@@ -98,7 +98,7 @@ public final class FileAttributes {
         }
     }
 
-    /// A program has written to a file.
+    /// Sets the timestamps of a file to the virtual time after a write.
     public static void written(int file) {
         try {
             long now = jvm().epochNanos();

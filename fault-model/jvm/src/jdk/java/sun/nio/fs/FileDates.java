@@ -2,10 +2,10 @@ package sun.nio.fs;
 
 import io.faultline.jdk.InPlaceOf;
 
-/// Shifts the timestamps of files by the scenario's start date.
+/// Shifts the file timestamps that a simulated program reads and sets by the scenario's start date.
 ///
 /// Real files always have the timestamps that they would have with the default start date. These
-/// lie in the past, which tells them apart from the ones that the real kernel sets.
+/// lie in the past, which distinguishes them from the ones that the real kernel sets.
 public final class FileDates {
 
     private static final long SECOND = 1_000_000_000;

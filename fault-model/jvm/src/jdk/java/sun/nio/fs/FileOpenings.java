@@ -9,12 +9,13 @@ import sun.nio.ch.OwnDisk;
 
 import java.io.IOException;
 
-/// How `java.nio.file` opens and copies files.
+/// Replaces the native calls with which `java.nio.file` opens and copies files, so that the
+/// simulated disk sees each creation, truncation and copy.
 public final class FileOpenings {
 
     private FileOpenings() {}
 
-    /// A file that is to be emptied is so after it was opened.
+    /// Opens a file. `O_TRUNC` is applied in a separate step, so the disk can save the old content.
     @InPlaceOf(UnixNativeDispatcher.class)
     public static int open(UnixPath path, int flags, int mode) throws UnixException {
         int exclusive = UnixConstants.O_NOFOLLOW | UnixConstants.O_EXCL;
@@ -83,8 +84,8 @@ public final class FileOpenings {
                 : IOStatus.UNSUPPORTED_CASE;
     }
 
-    /// A new file receives the content of another, in one write. It has no blocks yet, so a full
-    /// disk refuses that write whole.
+    /// Copies into a new file as one write. The file has no blocks yet, so a full disk rejects the
+    /// whole write.
     @InPlaceOf(UnixFileSystem.class)
     public static void bufferedCopy0(int to, int from, long buffer, int size, long cancelled)
             throws UnixException {

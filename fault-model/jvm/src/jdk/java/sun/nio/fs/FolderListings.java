@@ -9,11 +9,11 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Queue;
 
-/// Has programs find the files of a folder in order of name, and not as the real file system has
-/// them.
+/// Sorts directory listings (`readdir`) by name for simulated programs, since the order of the real
+/// file system is nondeterministic.
 public final class FolderListings {
 
-    /// What has not been said yet, by the number of the open folder.
+    /// The entries not yet returned, by directory handle.
     private static final Map<Long, Queue<byte[]>> OPEN = new HashMap<>(); // looked up alone
 
     private FolderListings() {}

@@ -21,7 +21,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/// A program's watch service. Its file calls signal the events that inotify would.
+/// The `WatchService` of a simulated program. Instead of using inotify, the program's replaced file
+/// calls signal the same events synchronously, which keeps them deterministic.
 public final class FolderWatch extends AbstractWatchService {
 
     private final List<Key> keys;
@@ -76,7 +77,7 @@ public final class FolderWatch extends AbstractWatchService {
         keys = (disk == null ? new Watches() : disk.watches()).keys;
     }
 
-    /// One for a program.
+    /// Creates a watch service for the calling program.
     public static WatchService of(FileSystem system) throws IOException {
         return system instanceof LinuxFileSystem ? new FolderWatch() : system.newWatchService();
     }

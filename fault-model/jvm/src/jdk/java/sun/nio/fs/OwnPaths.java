@@ -4,8 +4,9 @@ import io.faultline.jdk.InPlaceOf;
 
 import sun.nio.ch.OwnDisk;
 
-/// Refuses to change files that a program finds and that are not its own: the jars and folders of
-/// its class path are those of its user.
+/// Replaces the `java.nio.file` system calls that change directory entries or attributes. They fail
+/// with `EACCES` outside the simulated host's own files, which protects the user's real class path,
+/// and report changes to the simulated disk.
 public final class OwnPaths {
 
     private OwnPaths() {}
@@ -22,8 +23,10 @@ public final class OwnPaths {
         }
     }
 
-    /// @return the real path of the entry, if a program calls
-    /// @throws UnixException if the program may only read it
+    /// Checks that the calling program may change a directory entry.
+    ///
+    /// @return the real path of the entry; null outside a program
+    /// @throws UnixException if the entry is read-only for the program
     private static String check(UnixPath path) throws UnixException {
         var folder = PathNames.folder();
         if (folder == null) {

@@ -6,15 +6,16 @@ import io.faultline.jdk.InPlaceOf;
 import java.util.Arrays;
 import java.util.Optional;
 
-/// Has programs find their own files by the names that they give to `java.nio.file`.
+/// Translates the paths that a simulated program passes to `java.nio.file` into real paths in its
+/// host's private directory tree, like `chroot`.
 ///
-/// A path reaches the kernel with all symbolic links resolved but one at its end. System calls that
-/// follow that one, too, pass their path through [#followed].
+/// A path reaches the kernel with all symbolic links resolved except one at its end. System calls
+/// that follow that one, too, pass their path through [#followed].
 public final class PathNames {
 
     private PathNames() {}
 
-    /// The files of the program that calls; null if it is none that runs in virtual time.
+    /// Returns the calling program's file tree; null outside a simulation, or if it has none.
     static Folder folder() {
         var jvm = ProgramThreads.jvm();
         return jvm == null ? null : jvm.folder();
@@ -36,14 +37,14 @@ public final class PathNames {
         return followsLinks ? followed(path) : path;
     }
 
-    /// Where an open file really is now.
+    /// Returns the current real path of an open file.
     static String real(int file) throws UnixException {
         try (var link = NativeBuffers.asNativeBuffer(Util.toBytes("/proc/self/fd/" + file))) {
             return Util.toString(UnixNativeDispatcher.readlink0(link.address()));
         }
     }
 
-    /// The same; empty if the file has been deleted.
+    /// Returns the current real path of an open file; empty if the file has been deleted.
     public static Optional<String> linkedPath(int file) {
         try {
             return Optional.of(real(file)).filter(path -> !path.endsWith(" (deleted)"));

@@ -2,13 +2,14 @@ package sun.nio.fs;
 
 import io.faultline.jdk.InPlaceOf;
 
-/// The system calls of `SecureDirectoryStream`, whose paths are relative to an open directory. Each
-/// becomes the call with an absolute path, and so stays in the root and reaches the simulated disk.
+/// Replaces the `openat` family of system calls behind `SecureDirectoryStream`. Each becomes the
+/// equivalent call with an absolute path, so that it stays inside the simulated host's root and
+/// reaches the simulated disk.
 public final class RelativeCalls {
 
     private RelativeCalls() {}
 
-    /// The name that the program has for a path below an open directory.
+    /// Returns the absolute path, as the program sees it, of a name relative to an open directory.
     private static UnixPath absolute(int directory, byte[] name) throws UnixException {
         var path = new UnixPath(DefaultFileSystemProvider.instance().theFileSystem(), name);
         return path.isAbsolute() || directory == UnixConstants.AT_FDCWD

@@ -1,20 +1,20 @@
 package io.faultline.jdk;
 
-/// An IPv4 address and a port.
+/// An IPv4 address and port on the simulated network.
 ///
 /// @param host the four bytes of the address
 public record Address(int host, int port) {
 
-    /// Every address of the machine.
+    /// The wildcard address, 0.0.0.0.
     public static final int ANY = 0;
 
-    /// The machine itself: 127.0.0.1.
+    /// The loopback address, 127.0.0.1.
     public static final int LOOPBACK = 0x7F000001;
 
-    /// Every machine: 255.255.255.255.
+    /// The broadcast address, 255.255.255.255.
     public static final int BROADCAST = -1;
 
-    /// A host, as in `10.0.0.1`.
+    /// Formats an address in dotted-decimal notation, as in `10.0.0.1`.
     public static String text(int host) {
         return (host >>> 24)
                 + "."
@@ -25,12 +25,12 @@ public record Address(int host, int port) {
                 + (host & 0xFF);
     }
 
-    /// Whether a host is the machine itself.
+    /// Whether an address is in 127.0.0.0/8.
     public static boolean isLoopback(int host) {
         return host >>> 24 == 127;
     }
 
-    /// Whether a host is a group of machines.
+    /// Whether an address is in 224.0.0.0/4.
     public static boolean isMulticast(int host) {
         return host >>> 28 == 0xE;
     }

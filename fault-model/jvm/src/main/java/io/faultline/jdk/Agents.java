@@ -6,7 +6,8 @@ import java.net.URL;
 import java.security.ProtectionDomain;
 import java.util.Enumeration;
 
-/// The Java agents of one process, as the JDK calls them when the process loads a class.
+/// The Java agents (`-javaagent`) of one simulated process. The patched JDK calls this interface to
+/// apply their transformers when the process loads a class.
 public interface Agents {
 
     /// The class loader that stands in for the process's additions to the bootstrap class path.

@@ -1,9 +1,11 @@
 package io.faultline.jdk;
 
-/// Has classes run in virtual time that a program does not load by the loader of its class path.
+/// The view that the patched JDK has of a simulated program's class loader. The JDK uses it to
+/// instrument classes that the program defines at run time, and to find the process's launch
+/// settings and class reuse state.
 public interface ClassChanges {
 
-    /// A class that calls what is in the place of the JDK's.
+    /// Instruments a class file so that it calls Faultline's replacements of JDK members.
     ///
     /// @param type the class file
     byte[] apply(byte[] type);

@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// What the patched JDK asks and reports about a class loader that successive processes may use.
+/// The callbacks through which the patched JDK manages a class loader that successive simulated
+/// processes reuse, to avoid loading the same classes in every run.
 ///
 /// The JVM initialises a class only once. A reused loader therefore defines *guarded* classes,
 /// whose initialisation Faultline performs, so that it can be repeated for each process.

@@ -4,22 +4,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// What is known of programs, once there is one.
+/// Static hooks through which [GuestJvm] reaches the simulated processes in this JVM. They do
+/// nothing until the patched JDK installs them, when the first program starts.
 final class Current {
 
-    /// That of the calling thread.
+    /// Returns the process of the calling thread.
     static Supplier<? extends GuestJvm> jvm = () -> null;
 
-    /// Ends them all.
+    /// Ends all processes.
     static Runnable end = () -> {};
 
-    /// Finds the one that holds the most memory.
+    /// Finds the process that retains the most memory.
     static Supplier<Optional<GuestJvm.Retained>> dissect = Optional::empty;
 
-    /// Takes a thread dump of them all.
+    /// Takes a thread dump of all processes.
     static Supplier<List<GuestJvm.ThreadStack>> stacks = List::of;
 
-    /// Whether none of them may run before they are ended.
+    /// Whether all processes are suspended until they are ended.
     static boolean isFrozen;
 
     private Current() {}

@@ -2,11 +2,12 @@ package io.faultline.jdk;
 
 import java.util.function.IntConsumer;
 
-/// The disk below the files of a machine. It is told of what changes in them before that happens,
-/// and so knows what a power cut takes.
+/// The simulated disk of a host, as the file calls of its programs see it. Data lives in real
+/// files; the disk is notified before each change and of each sync, so it knows which writes a
+/// power failure loses, and can inject I/O errors.
 public interface Disk {
 
-    /// As many bytes as there are.
+    /// A length that covers the whole file.
     long ALL = Long.MAX_VALUE;
 
     /// Identifies a real file, whatever its names.
@@ -32,22 +33,22 @@ public interface Disk {
 
         /// Syncs a directory, or the pages of a file that overlap a range of bytes.
         ///
-        /// @param stored told when that is over: 0, or a negated [Errno]
+        /// @param stored called on completion with 0, or a negated [Errno]
         void force(
                 Inode file, String path, SyncMode mode, long from, long length, IntConsumer stored);
 
-        /// The program can write to a part of the file from now on as to its memory.
+        /// Registers a writable memory mapping of a part of the file.
         ///
-        /// @param address where that is
+        /// @param address the start of the mapping
         void map(Inode file, String path, long from, long length, long address);
     }
 
     /// A program has opened a file or directory.
     OpenFile open();
 
-    /// A program is about to write to a file, or to set its length.
+    /// Announces a write to a file, or a change of its length.
     ///
-    /// @param path by which the real one can be opened now
+    /// @param path a path by which the real file can be opened now
     /// @param from the first byte that changes, or the new length
     /// @param length [#ALL] if the length is set
     /// @return how much of `length` may be written, which is less if the disk is full; or a negated
@@ -57,9 +58,9 @@ public interface Disk {
     /// The call that [#change] announced has succeeded.
     void changed(Inode file);
 
-    /// A program has set the timestamps or permissions of a file or directory.
+    /// Reports that a program has set the timestamps or permissions of a file or directory.
     ///
-    /// @param path by which the real one can be opened now
+    /// @param path a path by which the real file can be opened now
     void attributesChanged(String path);
 
     /// A program is about to create, rename or delete a directory entry.
@@ -85,19 +86,19 @@ public interface Disk {
     /// @param resumed receives 0 if the program survives after all
     void stall(String call, String path, IntConsumer resumed);
 
-    /// Whether it may be that something cannot be read now, so that it is worth while to ask.
+    /// Whether reads can currently fail. If not, callers may skip [#read].
     boolean isFailing();
 
-    /// A program is about to read a file.
+    /// Announces a read of a file.
     ///
-    /// @return 0, or why that fails: a number of [Errno] with a minus before it
+    /// @return 0, or a negated [Errno] if the read fails
     int read(Inode file, String path);
 
     /// A range of addresses belongs to a new mapping of any mode. Older mappings there are gone:
     /// the garbage collector unmaps without notice.
     void reuse(long address, long length);
 
-    /// A program can no longer write to a file at an address.
+    /// Removes the memory mapping at an address.
     void unmap(long address);
 
     /// Syncs all files and directories, as `syncfs` does.

@@ -1,7 +1,7 @@
 package io.faultline.jdk;
 
-/// The numbers by which Linux says why a system call fails (`asm-generic/errno.h`). A call that
-/// fails returns the number with a minus before it.
+/// The Linux `errno` values (`asm-generic/errno.h`) and their messages. A simulated system call
+/// that fails returns the negated value.
 public final class Errno {
 
     public static final int EPERM = 1;
@@ -55,7 +55,7 @@ public final class Errno {
 
     private Errno() {}
 
-    /// What the C library says of a number (`strerror`).
+    /// Returns the `strerror` message for a value.
     public static String text(int number) {
         return switch (number) {
             case EPERM -> "Operation not permitted";

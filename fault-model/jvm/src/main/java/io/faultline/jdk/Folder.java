@@ -1,7 +1,8 @@
 package io.faultline.jdk;
 
-/// The file system of a machine: a folder of the real one, which is its root. Paths and symbolic
-/// links are resolved inside that root, as after `chroot`.
+/// The file system of a simulated host, rooted in a directory of the real machine. It translates
+/// between the paths that programs see and real paths, and resolves symbolic links inside that
+/// root, as after `chroot`.
 public interface Folder {
 
     /// Where every host has the JDK, wherever it is really installed.
@@ -27,22 +28,19 @@ public interface Folder {
     /// `ELOOP`, because Linux follows at most 40.
     String LOOP = "/proc/self/root".repeat(41) + LINK_PREFIX + "loop";
 
-    /// Where a file really is, after following all symbolic links.
+    /// Returns the real path of a file, after following all symbolic links.
     ///
-    /// @param name as the program gives it; what is relative begins in the root
+    /// @param name the program's path; a relative one starts at the root
     String real(String name);
 
-    /// Where a directory entry really is: as [#real], but a link at the end is not followed.
+    /// Returns the real path of a directory entry: as [#real], but a final link is not followed.
     String entry(String name);
 
-    /// What the program calls a file.
-    ///
-    /// @param real where it really is
+    /// Translates a real path back to the path that the program sees.
     String seen(String real);
 
-    /// Whether the program may change a file. Its class path and the JDK are not its own.
-    ///
-    /// @param real where it really is
+    /// Whether the program may change the file at a real path. Its class path and the JDK are
+    /// read-only.
     boolean isOwn(String real);
 
     /// The program is about to create a symbolic link.

@@ -1,11 +1,12 @@
 package java.util.concurrent.locks;
 
-/// Who has a lock.
+/// Finds the owner of the `java.util.concurrent` lock on which a thread is parked, for deadlock
+/// detection and thread dumps.
 public final class LockOwners {
 
     private LockOwners() {}
 
-    /// The thread that has what another waits for; null if that is no lock, or a free one.
+    /// Returns the owner of the lock that a thread waits for; null if it waits for no owned lock.
     public static Thread of(Thread waiting) {
         return LockSupport.getBlocker(waiting) instanceof AbstractOwnableSynchronizer lock
                 ? lock.getExclusiveOwnerThread()

@@ -8,8 +8,8 @@ import sun.net.www.ParseUtil;
 import java.io.File;
 import java.net.URL;
 
-/// The jars that the JDK keeps open, by their addresses. Programs may have different ones at the
-/// same address, and a build may have written another one since.
+/// Adds the real path and modification time to the keys of the JDK's cache of open `jar:` files.
+/// Simulated programs may have different jars at the same URL, and a build may have replaced one.
 public final class OpenJars {
 
     private OpenJars() {}
