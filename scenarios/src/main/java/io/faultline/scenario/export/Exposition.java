@@ -23,14 +23,14 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.stream.Collectors;
 
-/// What metrics found, in the text formats that Prometheus reads: its own, version 0.0.4, or
-/// OpenMetrics 1.0. Latencies are summaries in seconds.
+/// Exports the metrics of a stored run, search or sweep in the Prometheus text exposition format
+/// (version 0.0.4) or in OpenMetrics 1.0. Latencies become summaries in seconds.
 final class Exposition {
 
     private static final String PREFIX = "fault_tolerance_";
     private static final int NANO_DIGITS = 9;
 
-    /// Names that people know from elsewhere.
+    /// Conventional names for some of the metrics.
     private static final Map<String, String> KNOWN =
             Map.of(
                     "successes", "recoveries",
@@ -51,14 +51,14 @@ final class Exposition {
     private final boolean isOpenMetrics;
     private final SequencedMap<String, Family> families = new LinkedHashMap<>();
 
-    /// What is measured in one way.
+    /// A metric family.
     ///
-    /// @param metric its name here
-    /// @param type its type in the formats
-    /// @param help what it is
+    /// @param metric Faultline's name for the metric
+    /// @param type the `TYPE` line's value
+    /// @param help the `HELP` line's text
     private record Family(String metric, Type type, String help, List<Sample> samples) {}
 
-    /// @param suffix what is appended to the name of the family
+    /// @param suffix the suffix of the family name, such as `_sum`
     private record Sample(String suffix, SequencedMap<String, String> labels, String value) {}
 
     private enum Type {
@@ -71,9 +71,9 @@ final class Exposition {
         this.isOpenMetrics = isOpenMetrics;
     }
 
-    /// Writes what was measured.
+    /// Writes the metrics of a result.
     ///
-    /// @param results the folder of a run, a search or a sweep, or the file with its figures
+    /// @param results the directory of a run, a search or a sweep, or its JSON result file
     static void write(Path results, boolean isOpenMetrics, OutputStream out) throws IOException {
         var file = file(results);
         var exposition = new Exposition(isOpenMetrics);
@@ -187,7 +187,7 @@ final class Exposition {
                                     (one, _) -> one,
                                     LinkedHashMap::new));
         } catch (IllegalArgumentException e) {
-            // A part of a metric that is no part of this program.
+            // The tag filter of a custom metric.
             return Map.of("part", name.substring(name.indexOf('{') + 1, name.length() - 1));
         }
     }
@@ -236,7 +236,7 @@ final class Exposition {
         return seconds.signum() == 0 ? "0" : seconds.stripTrailingZeros().toPlainString();
     }
 
-    /// Metrics of users may have names that become the same here.
+    /// Appends underscores if the sanitized names of custom metrics collide.
     private Family family(String name, Type type, String help, String metric) {
         var unique = PREFIX + name;
         while (families.containsKey(unique) && !families.get(unique).metric().equals(metric)) {

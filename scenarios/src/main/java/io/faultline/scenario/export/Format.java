@@ -5,30 +5,30 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/// A format of other programs.
+/// The third-party formats to which stored results can be exported.
 public enum Format {
-    /// What happened in a run, as a timeline.
+    /// The events of a run, as a timeline for the Perfetto trace viewer.
     PERFETTO {
         @Override
         public void write(Path results, OutputStream out) throws IOException {
             Timeline.write(results, out);
         }
     },
-    /// What metrics found.
+    /// Metrics in the Prometheus text format.
     PROMETHEUS {
         @Override
         public void write(Path results, OutputStream out) throws IOException {
             Exposition.write(results, false, out);
         }
     },
-    /// The same, in the format that has become of that of Prometheus.
+    /// Metrics in the OpenMetrics text format.
     OPENMETRICS {
         @Override
         public void write(Path results, OutputStream out) throws IOException {
             Exposition.write(results, true, out);
         }
     },
-    /// Every figure of every run, as a table.
+    /// All metrics of all runs, one row per run.
     CSV {
         @Override
         public void write(Path results, OutputStream out) throws IOException {
@@ -36,12 +36,12 @@ public enum Format {
         }
     };
 
-    /// Writes results that were made before.
+    /// Exports stored results.
     ///
-    /// @param results a folder of results, or a file in it
+    /// @param results a results directory, or a file in it
     public abstract void write(Path results, OutputStream out) throws IOException;
 
-    /// As it is written on the command line.
+    /// The name on the command line.
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);

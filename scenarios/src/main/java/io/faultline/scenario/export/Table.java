@@ -15,15 +15,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;
 
-/// Every figure of every run as a table, with the columns of a sweep's `runs.csv`. A text that a
-/// spreadsheet would calculate has an apostrophe before it.
+/// Exports stored results as CSV, with one row per run and the columns of a sweep's `runs.csv`.
+/// Text that a spreadsheet would evaluate as a formula is prefixed with an apostrophe.
 final class Table {
 
     private Table() {}
 
     /// Writes a line for each run.
     ///
-    /// @param results the folder of a run, a search or a sweep, or a file in it
+    /// @param results the directory of a run, a search or a sweep, or a file in it
     static void write(Path results, OutputStream out) throws IOException {
         var runs = StoredRuns.read(results);
         var csv = CsvWriter.builder().lineDelimiter(LineDelimiter.LF).build(out);

@@ -22,8 +22,9 @@ import java.util.Map;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 
-/// The event log of a run as a timeline for Perfetto: who is down, who is believed to be, what is
-/// done about it, who leads. The log is read and written event by event, however long it is.
+/// Converts the event log of a run into a timeline for the Perfetto trace viewer. Tracks show the
+/// faults, the actual state of nodes and shards, each controller's view of them, recoveries and
+/// leadership. The log is streamed, so it may be of any length.
 final class Timeline {
 
     private static final String EVENTS = "events.ndjson";
@@ -50,7 +51,7 @@ final class Timeline {
 
     /// Writes the timeline of a run.
     ///
-    /// @param results its folder, or its event log
+    /// @param results the run's directory, or its event log
     static void write(Path results, OutputStream out) throws IOException {
         var log = log(results);
         var result = log.resolveSibling("result.json");
@@ -177,7 +178,7 @@ final class Timeline {
         }
     }
 
-    /// A fault may strike again before it is over.
+    /// Overlapping injections of one fault get separate tracks.
     private void fault(String kind, Fields what, long now) {
         long occurrence = what.values().containsKey("occurrence") ? what.number("occurrence") : 1;
         var key = what.number("fault") + "/" + occurrence;
@@ -210,7 +211,7 @@ final class Timeline {
         }
     }
 
-    /// What a controller believes and does.
+    /// Adds an event about a controller's view or its recovery actions.
     private void belief(String kind, Fields what, String who, long now) {
         var recoveries = "recoveries by " + who;
         switch (kind) {
@@ -263,7 +264,7 @@ final class Timeline {
                             now,
                             NOTHING);
             default -> {
-                // What happens often, such as messages, would hide everything else.
+                // Frequent events, such as messages, would hide everything else.
             }
         }
     }
@@ -285,7 +286,7 @@ final class Timeline {
         return details;
     }
 
-    /// Says what was done in each second in which anything was, and that nothing was in the next.
+    /// Writes the operation counts of each active second, and zeros when activity stops.
     private void flushOperations(long now) {
         while (now / SECOND > second) {
             if (operations.isEmpty()) {

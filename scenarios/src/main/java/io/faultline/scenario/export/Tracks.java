@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Writes a timeline in the JSON of the Trace Event Format, event by event: a process for each
-/// group of tracks, a thread for each track. A track is in one state at a time, so its slices never
-/// overlap. Only the names of tracks and what has begun there are kept in memory.
+/// A streaming writer for the JSON Trace Event Format, which Perfetto reads. Each group of tracks
+/// becomes a process, and each track a thread. A track is in one state at a time, so its slices
+/// never overlap. Only the track names and their open slices are kept in memory.
 final class Tracks implements AutoCloseable {
 
     private static final int FIRST_THREAD = 1000;
@@ -24,14 +24,12 @@ final class Tracks implements AutoCloseable {
     private final Map<String, Integer> groups = new LinkedHashMap<>();
     private final Map<Track, State> tracks = new LinkedHashMap<>();
 
-    /// A line of the timeline.
-    ///
-    /// @param group the group that it is in
+    /// One row of the timeline.
     record Track(String group, String name) {}
 
-    /// @param process the number of its group
-    /// @param thread its own number, which no track of another group has
-    /// @param open what it shows, if it shows anything
+    /// @param process the id of the track's group
+    /// @param thread the track's id, unique across groups
+    /// @param open the slice in progress, if any
     private record State(int process, int thread, Optional<Slice> open) {
         State with(Optional<Slice> other) {
             return new State(process, thread, other);
@@ -48,18 +46,18 @@ final class Tracks implements AutoCloseable {
         json.writeArrayPropertyStart("traceEvents");
     }
 
-    /// Has a track appear here, though nothing may ever happen on it.
+    /// Adds a track at this position, even if it stays empty.
     void declare(Track track) {
         state(track);
     }
 
-    /// Ends what a track shows, and begins something else.
+    /// Ends the track's open slice, and begins a new one.
     void become(Track track, String slice, long nanos, Map<String, Object> details) {
         end(track, nanos);
         tracks.put(track, state(track).with(Optional.of(new Slice(slice, nanos, details))));
     }
 
-    /// Ends what a track shows, if it shows anything. A slice is written when it is over.
+    /// Ends and writes the track's open slice, if there is one.
     void end(Track track, long nanos) {
         if (isOpen(track)) {
             var state = tracks.get(track);
@@ -84,7 +82,7 @@ final class Tracks implements AutoCloseable {
         json.writeEndObject();
     }
 
-    /// Says how many there are of some things from now on.
+    /// Sets the values of a counter track from a time on.
     void count(Track track, long nanos, Map<String, Long> values) {
         begin("C", track, track.name(), nanos);
         details(new LinkedHashMap<>(values));
@@ -155,7 +153,7 @@ final class Tracks implements AutoCloseable {
         }
     }
 
-    /// Ends whatever is open when the run ends.
+    /// Ends all open slices at the end of the run.
     void endAll(long nanos) {
         new ArrayList<>(tracks.keySet()).forEach(track -> end(track, nanos));
     }

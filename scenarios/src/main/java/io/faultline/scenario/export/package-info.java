@@ -1,3 +1,3 @@
-/// Stored results in the formats of other programs. docs/reference/files.md describes what is in
-/// them.
+/// Exports stored results to Perfetto, Prometheus, OpenMetrics and CSV. docs/reference/files.md
+/// describes their content.
 package io.faultline.scenario.export;

@@ -3,10 +3,11 @@ package io.faultline.scenario.format;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// Characters that look like a space, or like nothing, and are neither for YAML: those of a web
-/// page or a word processor, of which the no-break space is the most common.
+/// Finds invisible or space-like Unicode characters, such as the no-break space, where a YAML file
+/// needs a real space. They come from text pasted from web pages or word processors, and would
+/// otherwise cause confusing errors.
 ///
-/// @param lines those of the file
+/// @param lines the lines of the file
 record Blanks(String file, String[] lines) {
 
     private static final String BLANK =
@@ -15,7 +16,7 @@ record Blanks(String file, String[] lines) {
     private static final Pattern ANY = Pattern.compile(BLANK);
     private static final Pattern ENDS = Pattern.compile("^" + BLANK + "+|" + BLANK + "+$");
 
-    /// Where YAML needs a space: before a key or an item, and behind its colon or dash.
+    /// Matches where YAML needs a space: before a key or an item, and after a colon or dash.
     private static final Pattern NEEDED =
             Pattern.compile(
                     "^[\\s-]*(" + BLANK + ")|(?:^[\\s-]*|[{,]\\s*)[a-z][\\w.-]*:(" + BLANK + ")");
@@ -24,12 +25,12 @@ record Blanks(String file, String[] lines) {
         return ANY.matcher(text).find();
     }
 
-    /// A text without any at its ends.
+    /// Removes these characters from both ends of a text.
     static String stripped(String text) {
         return ENDS.matcher(text).replaceAll("");
     }
 
-    /// The first of them that stands where YAML needs a space.
+    /// The first such character in a position where YAML needs a space.
     Optional<Place> first() {
         for (int line = 1; line <= lines.length; line++) {
             var found = in(line);
@@ -40,9 +41,9 @@ record Blanks(String file, String[] lines) {
         return Optional.empty();
     }
 
-    /// The one that made a key part of a value, or a key of another mapping.
+    /// The character that turned a key into part of a value, or into a key of another mapping.
     ///
-    /// @param place that of a text without quotes
+    /// @param place the position of an unquoted scalar
     Optional<Place> at(Place place, String text) {
         return in(place.line())
                 .filter(blank -> blank.column() >= place.column())

@@ -13,8 +13,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/// Constants that stand beside something of the user's: `heartbeat` or `own.Vote`, `coordinator` or
-/// `com.acme.Leader`.
+/// The scenario-file syntax of values that are either a built-in constant or user-defined: message
+/// types (`heartbeat` or `own.Vote`) and node roles (`coordinator` or `com.acme.Leader`).
 final class Choices {
     private static final String OWN = Own.KEY + ".";
 
@@ -69,7 +69,7 @@ final class Choices {
         return Scalars.constants(Role.class).contains(role.toLowerCase(Locale.ROOT));
     }
 
-    /// The constants of a family, by name; none if it has none.
+    /// The names of the enum constants that implement a sealed type.
     static List<String> constants(Class<?> family) {
         return family.isSealed()
                 ? Arrays.stream(family.getPermittedSubclasses())

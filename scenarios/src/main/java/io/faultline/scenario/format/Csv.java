@@ -15,32 +15,31 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/// The rows of a CSV file as spreadsheets and programs write it: with commas, semicolons, tabs or
-/// bars between its cells, perhaps with a title above the header. Rows without a value do not
-/// count, nor do those that begin with `#`.
+/// A leniently parsed CSV file that a scenario refers to. The separator (comma, semicolon, tab or
+/// bar) is detected by trying each until a header row is found; title rows may precede the header.
+/// Empty rows and rows that begin with `#` are skipped. Cells keep their positions for errors.
 ///
-/// @param separator what stands between two cells
+/// @param separator the detected separator
 /// @param header the names of the columns
-/// @param rows what follows
+/// @param rows the rows after the header
 record Csv(char separator, List<Scalar> header, List<List<Scalar>> rows) {
 
     static final int MOST_ROWS = 200_000;
 
     private static final char[] SEPARATORS = {',', ';', '\t', '|'};
 
-    /// What a spreadsheet writes for a cell that it could not calculate, which is no comment.
+    /// Spreadsheet error values, which begin with `#` but are not comments.
     private static final Pattern ERROR =
             Pattern.compile("(?m)^#(N/A|DIV/0!|REF!|VALUE!|NAME\\?|NUM!|NULL!)");
 
-    /// How far down a header may stand.
+    /// The number of rows that are searched for the header.
     private static final int LOWEST_HEADER = 50;
 
     /// Reads a file with a header.
     ///
-    /// @param isHeader whether a row is the header
-    /// @return nothing if no row is
-    /// @throws IllegalArgumentException if the file has too many rows, or a quote that is not
-    ///   closed
+    /// @param isHeader recognizes the header row
+    /// @return empty if there is no header
+    /// @throws IllegalArgumentException if the file has too many rows, or an unclosed quote
     static Optional<Csv> read(String file, String text, Predicate<List<Scalar>> isHeader) {
         for (char separator : SEPARATORS) {
             List<List<Scalar>> top;
@@ -83,7 +82,7 @@ record Csv(char separator, List<Scalar> header, List<List<Scalar>> rows) {
         return rows;
     }
 
-    /// Takes the number of the line and the cells of each row.
+    /// Passes the line number and the cells of each row to a callback.
     static void forEach(String text, char separator, BiConsumer<Long, List<String>> row) {
         try {
             for (var record : reader(text, separator)) {
@@ -135,7 +134,7 @@ record Csv(char separator, List<Scalar> header, List<List<Scalar>> rows) {
         return cells;
     }
 
-    /// Without blanks around it, those that do not break a line included.
+    /// Strips whitespace, including no-break spaces.
     private static String stripped(String text) {
         int from = 0;
         int to = text.length();

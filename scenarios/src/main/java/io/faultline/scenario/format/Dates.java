@@ -7,16 +7,17 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Reads dates as people and spreadsheets write them, such as `6/21/2005 10:54 AM`, `21.06.2005`
-/// and `21 Jun 2005`. Whether the day or the month comes first, the dates of a log tell together.
+/// Normalizes the dates in an imported log, such as `6/21/2005 10:54 AM`, `21.06.2005` and `21 Jun
+/// 2005`, to year-first form. Whether the day or the month comes first is inferred from all dates
+/// of the log.
 ///
-/// @param order what comes first where a date does not tell itself
+/// @param order the order that applies to ambiguous dates
 record Dates(Order order) {
 
     enum Order {
         DAY,
         MONTH,
-        /// No date tells, or two of them differ.
+        /// All dates are ambiguous, or they contradict each other.
         UNKNOWN
     }
 
@@ -39,7 +40,7 @@ record Dates(Order order) {
     private static final int MONTHS = 12;
     private static final int NOON = 12;
 
-    /// Finds out what comes first.
+    /// Infers the order from the dates that have a number above 12.
     static Dates of(Collection<String> texts) {
         boolean isDay = texts.stream().anyMatch(text -> isBeyond(text, "first"));
         boolean isMonth = texts.stream().anyMatch(text -> isBeyond(text, "second"));
@@ -52,9 +53,9 @@ record Dates(Order order) {
         return date.matches() && Integer.parseInt(date.group(part)) > MONTHS;
     }
 
-    /// The same date with the year first, as in `2005-06-21 10:54`; any other text as it is.
+    /// Converts a date to year-first form, as in `2005-06-21 10:54`. Other text is unchanged.
     ///
-    /// @throws IllegalArgumentException if it may be two dates
+    /// @throws IllegalArgumentException if the date is ambiguous
     String yearFirst(String text) {
         var numbers = NUMBERS.matcher(text);
         if (numbers.matches()) {
@@ -91,8 +92,7 @@ record Dates(Order order) {
         return written + " " + hour + date.group("minute");
     }
 
-    /// The number of a month that is called like this in English, in full or in short; 0 if none
-    /// is.
+    /// The number of a month by its full or abbreviated English name; 0 if there is none.
     private static int month(String name) {
         return Stream.of(Month.values())
                 .filter(month -> month.name().startsWith(name.toUpperCase(Locale.ROOT)))

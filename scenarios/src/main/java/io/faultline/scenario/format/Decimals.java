@@ -5,11 +5,11 @@ import java.util.Collection;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/// How a file writes its numbers: whether a comma or a point stands before the fraction, which all
-/// of them together tell.
+/// Parses the numbers of an imported data file that may use a decimal point or a decimal comma. The
+/// decimal separator is inferred from all numbers of the file, and ambiguous numbers are rejected.
 ///
-/// @param mark `,` or `.`; 0 if the file does not tell
-/// @param isCertain whether a number of the file proves it
+/// @param mark the decimal separator, `,` or `.`; 0 if unknown
+/// @param isCertain whether some number in the file proves the separator
 record Decimals(char mark, boolean isCertain) {
 
     static final Pattern NUMBER =
@@ -20,10 +20,9 @@ record Decimals(char mark, boolean isCertain) {
     private static final Pattern GROUPED = Pattern.compile("[-+]?\\d{1,3}(\\D\\d{3})+");
     private static final int LONGEST = 60;
 
-    /// Looks at all numbers of a file.
+    /// Infers the decimal separator from the numbers of a file.
     ///
-    /// @param separator what stands between its cells; in a file separated by commas, fractions
-    ///   have a point
+    /// @param separator the CSV separator; a comma-separated file defaults to a decimal point
     static Decimals of(Collection<String> numbers, char separator) {
         boolean comma = false;
         boolean point = false;
@@ -39,7 +38,7 @@ record Decimals(char mark, boolean isCertain) {
         return new Decimals(isPoint ? '.' : 0, point && !comma);
     }
 
-    /// What stands before the fraction of a number; 0 if that is not certain, as in `1.234`.
+    /// The decimal separator of one number; 0 if it is uncertain, as in `1.234`.
     private static char mark(String text) {
         int comma = text.lastIndexOf(',');
         int point = text.lastIndexOf('.');
@@ -57,9 +56,9 @@ record Decimals(char mark, boolean isCertain) {
         return GROUPED.matcher(text).matches() && !text.startsWith("0") ? 0 : mark;
     }
 
-    /// Reads a number.
+    /// Parses a number.
     ///
-    /// @throws IllegalArgumentException if it is none, or may be two
+    /// @throws IllegalArgumentException if the text is not a number, or is ambiguous
     BigDecimal read(String text) {
         if (!NUMBER.matcher(text).matches() || text.length() > LONGEST) {
             throw new IllegalArgumentException("'" + text + "' is not a number");

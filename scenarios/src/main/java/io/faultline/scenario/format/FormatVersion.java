@@ -3,23 +3,23 @@ package io.faultline.scenario.format;
 import java.util.List;
 import java.util.Optional;
 
-/// A version of a format.
+/// A version of the scenario file format, described by how it differs from the newest version. It
+/// lets older files keep their meaning when settings are added or defaults change.
 ///
-/// @param name as files give it
-/// @param today the newest version, which the records describe
-/// @param former where it differs from that; none if it is the newest
+/// @param name the version as files declare it
+/// @param today the newest version, which the settings records describe
+/// @param former the differences from the newest version
 public record FormatVersion(String name, String today, List<FormerDefault> former) {
 
     public FormatVersion {
         former = List.copyOf(former);
     }
 
-    /// A format of which there is only one version, or the newest.
+    /// The newest or only version of a format.
     public static FormatVersion newest(String name) {
         return new FormatVersion(name, name, List.of());
     }
 
-    /// Whether the records describe it as they are.
     public boolean isNewest() {
         return name.equals(today);
     }
@@ -35,7 +35,7 @@ public record FormatVersion(String name, String today, List<FormerDefault> forme
         return former(component).filter(FormerDefault::isNew).isEmpty();
     }
 
-    /// What a setting is where a file leaves it out, as in a file; empty if it has no default.
+    /// A setting's default in this version, in file syntax; empty if it has none.
     String byDefault(Component component) {
         return former(component).map(FormerDefault::value).orElse(component.byDefault());
     }

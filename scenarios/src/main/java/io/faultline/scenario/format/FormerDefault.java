@@ -1,31 +1,30 @@
 package io.faultline.scenario.format;
 
-/// What a file of an older version of a format means where it leaves out a setting, if that is not
-/// what it means today.
+/// The default that a setting had in an older [FormatVersion] of scenario files, where it differs
+/// from the current default. It applies when a file of that version omits the setting.
 ///
-/// @param record the record that declares the setting; whatever has a component of this type has
-///   the default, be it in a scenario, in a preset or in a kind that shares its settings
+/// @param record the record that declares the setting; the default applies wherever this type is
+///   used: in a scenario, in a preset, or in a kind that shares its settings
 /// @param key the setting
-/// @param value what it was, as in a file; empty if there was nothing
-/// @param isNew whether the older version has no such setting, so that neither a file nor a preset
-///   says anything of it
+/// @param value the old default in file syntax; empty if there was none
+/// @param isNew whether the older version lacks the setting, so that neither a file nor a preset
+///   can set it
 public record FormerDefault(
         Class<? extends Record> record, String key, String value, boolean isNew) {
 
-    /// Of a setting that the older version has, with another default.
+    /// A setting whose default has changed.
     public static FormerDefault changed(Class<? extends Record> record, String key, String value) {
         return new FormerDefault(record, key, value, false);
     }
 
-    /// Of a setting that the older version does not have.
+    /// A setting that the older version lacks.
     ///
-    /// @param value what that version does, in terms of the setting
+    /// @param value the value that reproduces the older version's behaviour
     public static FormerDefault added(Class<? extends Record> record, String key, String value) {
         return new FormerDefault(record, key, value, true);
     }
 
-    /// Of a setting that the older version does not have, and which does nothing where it is left
-    /// out.
+    /// A setting that the older version lacks, and that has no effect when omitted.
     public static FormerDefault added(Class<? extends Record> record, String key) {
         return added(record, key, "");
     }

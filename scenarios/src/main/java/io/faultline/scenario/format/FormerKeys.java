@@ -9,7 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Resolves the former keys of renamed settings; see [Setting#formerly].
+/// Maps the old keys of renamed scenario settings to the current ones, so that existing files and
+/// setting paths keep working; see [Setting#formerly].
 ///
 /// Paths are followed through nested records, but not into lists, maps or sealed families.
 ///

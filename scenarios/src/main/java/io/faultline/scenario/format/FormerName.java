@@ -11,25 +11,25 @@ import io.faultline.model.observation.Observed.StatusChanged;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 
-/// Observations that files may call by a former name. Each name means a kind that every controller
-/// observes, and only what controllers observe that are not in charge, such as handlers:
-/// `view-changed: { to: failed }`.
+/// Legacy observation names that scenario files may still use, as in
+/// `view-changed: { to: failed }`. Each is an alias for a current observation kind, restricted to
+/// the observations of controllers that are not in charge, such as handlers.
 ///
-/// The components are those that a file may give, and are called as in the kind that is meant.
+/// A record's components are the fields that a file may match, named as in the current kind.
 sealed interface FormerName {
 
-    /// The kind that is meant.
+    /// The current kind for which the alias stands.
     @Retention(RetentionPolicy.RUNTIME)
     @interface Means {
         Class<? extends Observed> value();
     }
 
-    /// A handler changes its mind about a partition.
+    /// A handler changes its view of a shard's status.
     @Means(StatusChanged.class)
     record ViewChanged(PartitionId partition, PartitionStatus from, PartitionStatus to)
             implements FormerName {}
 
-    /// A partition has failed, and a handler says what the quorum means for it.
+    /// A shard has failed, and a handler evaluates the quorum.
     @Means(QuorumJudged.class)
     record ViewJudged(PartitionId partition, int state, int active, int total)
             implements FormerName {}
@@ -42,7 +42,7 @@ sealed interface FormerName {
     @Means(QuorumRestored.class)
     record ViewQuorumRestored(int active, int total) implements FormerName {}
 
-    /// What a kind stands for: itself, unless it is a former name.
+    /// Resolves an alias to its current kind. Any other kind is returned unchanged.
     static Class<?> meant(Class<?> kind) {
         var means = kind.getAnnotation(Means.class);
         return means == null ? kind : means.value();

@@ -12,11 +12,12 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// The files that a scenario names: measurements and logs of others.
+/// Loads the data files that a scenario refers to, such as latency measurements and failure logs.
+/// It resolves their paths, decodes them, and reports an unreadable file as a scenario problem.
 ///
-/// @param folder where they are, if the scenario has such a place
-/// @param problems takes what is wrong with them
-/// @param remarks takes what people should know of how a file was read, a sentence each
+/// @param folder the base directory; empty if the scenario was not read from a file
+/// @param problems collects errors
+/// @param remarks receives notes for the user on how a file was interpreted
 public record Inputs(Optional<Path> folder, Problems problems, Consumer<String> remarks) {
 
     /// A scenario that names no files.
@@ -27,32 +28,32 @@ public record Inputs(Optional<Path> folder, Problems problems, Consumer<String> 
     /// A file that was read.
     ///
     /// @param name its path
-    /// @param text what is in it
-    /// @param isLegacy whether its encoding is not known, so that only its ASCII is certain
+    /// @param text its decoded content
+    /// @param isLegacy whether its encoding is unknown, so that only ASCII characters are reliable
     record Input(String name, byte[] bytes, String text, boolean isLegacy) {
 
-        /// Whether a text from it is certain.
+        /// Whether a part of the text is known to be decoded correctly.
         boolean isCertain(String part) {
             return !isLegacy || part.chars().allMatch(c -> c < 128);
         }
     }
 
-    /// The folder in which something is that is named in a place.
+    /// The base directory of a path: the working directory for `--set`, or else the scenario's.
     public Optional<Path> beside(Place named) {
         return named.file().startsWith("--set ") ? Optional.of(Path.of("")) : folder;
     }
 
-    /// The text of a file; nothing if it cannot be read, which is said.
+    /// Returns the text of a file, or reports a problem and returns empty.
     ///
-    /// @param named where it is named
+    /// @param named where the scenario names the file
     public Optional<String> text(Place named, String file) {
         return read(named, file, Optional.empty()).map(Input::text);
     }
 
-    /// Reads a file; nothing if it cannot be read, which is said.
+    /// Reads a file, or reports a problem and returns empty.
     ///
-    /// @param named where it is named
-    /// @param encoding the name of its encoding, if that is given
+    /// @param named where the scenario names the file
+    /// @param encoding the name of the file's encoding, if specified
     Optional<Input> read(Place named, String file, Optional<String> encoding) {
         var beside = beside(named);
         if (beside.isEmpty()) {

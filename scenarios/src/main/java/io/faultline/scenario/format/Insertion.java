@@ -5,8 +5,8 @@ import org.snakeyaml.engine.v2.exceptions.Mark;
 import java.util.List;
 import java.util.Optional;
 
-/// Puts settings into a text that people wrote. All else stays as it is: comments, order and
-/// layout. An alias is written out only where the change would otherwise affect a second place.
+/// Inserts or replaces a setting in the text of a YAML scenario file, preserving comments, order
+/// and layout. An alias is expanded only where the edit would otherwise affect a second place.
 public final class Insertion {
     private final String text;
     private final TextNode root;
@@ -16,22 +16,22 @@ public final class Insertion {
         this.root = TextNode.of(text);
     }
 
-    /// The text with one more setting, which it does not have.
+    /// Returns the text with a setting added. The setting must not be present yet.
     ///
-    /// @param path keys and indices from the top, such as `faults[0].crash.nodes`
-    /// @param value as in a file
+    /// @param path keys and indices from the root, such as `faults[0].crash.nodes`
+    /// @param value the value in YAML syntax
     public static String put(String text, String path, String value) {
         var steps = List.of(path.split("\\.|(?=\\[)"));
         return unshared(text, steps).put(steps, value);
     }
 
-    /// The text with another value for a setting that it has at the top.
+    /// Returns the text with a new value for an existing top-level setting.
     public static String replace(String text, String key, String value) {
         var insertion = unshared(text, List.of(key));
         return insertion.replaced(insertion.root.below(key).orElseThrow(), value);
     }
 
-    /// The same document, in which no node on a path is an alias or has one.
+    /// Expands aliases until no node on the path is an alias or the target of one.
     private static Insertion unshared(String text, List<String> path) {
         var insertion = new Insertion(text);
         for (var alias = insertion.alias(path); alias.isPresent(); alias = insertion.alias(path)) {
@@ -69,7 +69,7 @@ public final class Insertion {
         throw new IllegalArgumentException(String.join(".", path) + " is already set");
     }
 
-    /// Puts an entry into what is there: a mapping, or the name of a kind that stands alone.
+    /// Adds an entry to a mapping, or expands a bare kind name into a mapping with the entry.
     private String put(TextNode parent, List<String> path, String value) {
         if (parent.isScalar()) {
             return replaced(
@@ -119,7 +119,7 @@ public final class Insertion {
         return end;
     }
 
-    /// The library counts code points.
+    /// Converts the YAML parser's code point index to a `char` offset.
     private int at(Mark mark) {
         return text.offsetByCodePoints(0, mark.getIndex());
     }

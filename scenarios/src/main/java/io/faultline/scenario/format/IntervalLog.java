@@ -21,13 +21,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/// Reads a log of HdrHistogram: all of its intervals together, or those with a tag.
+/// Reads latency samples from an HdrHistogram interval log, merging all intervals with one tag.
 ///
-/// The library's reader ends at the first line that it cannot read, and does not say so. So each
-/// interval has a reader of its own, and what is no whole interval is left out and named.
+/// The library's reader stops silently at the first invalid line. So each line gets its own reader,
+/// and incomplete intervals are skipped and reported.
 ///
-/// @param unit what its values count, if the scenario says so
-/// @param wanted the tag of the intervals that count; those without one if left out
+/// @param unit the unit of the values, if the scenario specifies it
+/// @param wanted the tag of the intervals to merge; empty for the untagged ones
 record IntervalLog(Inputs inputs, Input input, Optional<TimeUnit> unit, Optional<String> wanted) {
 
     /// An interval ends with its histogram, and every encoding begins with these letters.
@@ -36,7 +36,7 @@ record IntervalLog(Inputs inputs, Input input, Optional<TimeUnit> unit, Optional
 
     private static final Pattern TAG = Pattern.compile("[\\s\"]*Tag=([^,]*),.*");
 
-    /// What has no interval and need not have one: nothing, a comment, or the names of the columns.
+    /// Lines to ignore: blank lines, comments and the column header.
     private static final Pattern ASIDE =
             Pattern.compile("[\\s,;\"]*(#.*|StartTimestamp\\b.*)?", Pattern.DOTALL);
 
@@ -53,9 +53,9 @@ record IntervalLog(Inputs inputs, Input input, Optional<TimeUnit> unit, Optional
                 || BEGINNING.matcher(beginning).find();
     }
 
-    /// How often there is which time, in nanoseconds.
+    /// Returns the count of each latency, in nanoseconds.
     ///
-    /// @throws IllegalArgumentException with a message that says what is wrong
+    /// @throws IllegalArgumentException if the log has no usable values, or no valid unit
     SortedMap<BigDecimal, Long> read() {
         var counted = counted();
         var counts = new TreeMap<BigDecimal, Long>();
@@ -123,7 +123,7 @@ record IntervalLog(Inputs inputs, Input input, Optional<TimeUnit> unit, Optional
                                         + " empirical(rtt.hlog,us)"));
     }
 
-    /// What the library's reader makes of a line; nothing if that is no whole interval.
+    /// Decodes a line; empty if it is not a complete interval.
     private static Optional<EncodableHistogram> interval(String line) {
         var interval = INTERVAL.matcher(line);
         if (!interval.matches()) {

@@ -14,7 +14,8 @@ import tools.jackson.core.json.JsonFactory;
 import java.io.StringWriter;
 import java.math.BigDecimal;
 
-/// A JSON document. A file gives it as YAML or as a text; [#of] turns both into the text.
+/// A setting that holds a validated JSON document, such as a client's request body. A scenario may
+/// write it as YAML or as a JSON string; [#of] converts both to JSON text.
 @Bare
 public record JsonText(@Setting("the document") String text) {
 

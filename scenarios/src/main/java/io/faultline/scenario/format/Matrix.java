@@ -18,8 +18,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Reads times between places from a CSV file: a row and a column for each, with its name at their
-/// beginning. Places that a scenario does not have are left alone.
+/// Reads a matrix of round-trip times between regions from a CSV file, and converts it to the YAML
+/// mapping of the `roundTrips` setting. Each region has a named row and a named column. Regions
+/// that the scenario does not have are ignored.
 public final class Matrix {
 
     private final Inputs inputs;
@@ -27,7 +28,7 @@ public final class Matrix {
     private final List<String> places;
     private final Map<String, String> known = new HashMap<>(); // never iterated
 
-    /// @param places those of the scenario
+    /// @param places the scenario's regions
     public Matrix(Inputs inputs, Problems problems, List<String> places) {
         this.inputs = inputs;
         this.problems = problems;
@@ -35,7 +36,7 @@ public final class Matrix {
         places.forEach(place -> known.putIfAbsent(plain(place), place));
     }
 
-    /// A CSV file that stands for a matrix; its name alone will do.
+    /// The settings of a matrix file. A scenario may give just the file name.
     @Shorthand("file")
     public record MatrixFile(
             @Setting("a CSV file with a row and a column for each region, relative to this file")
@@ -45,14 +46,14 @@ public final class Matrix {
             @Setting("the encoding of the file, such as windows-1252; default: Unicode")
                     Optional<String> encoding) {}
 
-    /// Whether a value names a file, and is no matrix itself.
+    /// Whether a value names a file, as opposed to being an inline matrix.
     public static boolean isFile(Yaml node) {
         return node instanceof Scalar
                 || node instanceof Mapping mapping
                         && mapping.get("file").filter(Scalar.class::isInstance).isPresent();
     }
 
-    /// The matrix that is in a file; nothing if it cannot be read, which is said.
+    /// Reads the matrix from a file, or reports a problem and returns empty.
     public Optional<Yaml> read(Yaml named) {
         return new Binder(problems)
                 .bind(MatrixFile.class, named, "roundTrips")
@@ -143,7 +144,7 @@ public final class Matrix {
         return new Mapping(named, rows);
     }
 
-    /// The names of the rows stand in the first column, or behind the numbers of the rows.
+    /// The column with the row names: the first, unless row numbers precede it.
     private int columnOfNames(Csv csv) {
         for (int i = 0; i < csv.header().size(); i++) {
             int at = i;
@@ -166,9 +167,9 @@ public final class Matrix {
         return file.unit().or(() -> said);
     }
 
-    /// @param seen the places that have a row
-    /// @param others what is called otherwise than any place
-    /// @param unmeasured how many ways take no time
+    /// @param seen the regions that have a row
+    /// @param others the names in the file that match no region
+    /// @param unmeasured the number of pairs with a round trip of 0
     private void remark(Input input, Set<String> seen, Set<String> others, int unmeasured) {
         if (!others.isEmpty()) {
             inputs.remarks()
@@ -195,10 +196,10 @@ public final class Matrix {
         }
     }
 
-    /// The place that a cell names, as the scenario writes it; letter case, blanks and the way
-    /// accents are stored do not matter.
+    /// The region that a cell names, in the scenario's spelling. Ignores case, whitespace and
+    /// Unicode normalization.
     ///
-    /// @param others is given the name if there is none
+    /// @param others receives the name if no region matches
     private Optional<Scalar> place(Scalar name, Set<String> others) {
         var place = known.get(plain(name.text()));
         if (place == null && !name.text().isEmpty()) {

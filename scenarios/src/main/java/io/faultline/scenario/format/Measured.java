@@ -22,12 +22,13 @@ import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
-/// Reads distributions that were measured from the files that name them: `empirical(rtt.csv)`.
+/// Builds an empirical latency distribution from a file of measurements, for scenario values such
+/// as `empirical(rtt.csv)`.
 ///
-/// A file is a log of HdrHistogram, the output of `ping`, or a CSV file with a value in each row.
+/// The file may be an HdrHistogram log, the output of `ping`, or CSV with one value per row.
 public record Measured(Inputs inputs, Problems problems) {
 
-    /// How many different values are kept. If there are more, they lose digits until there are not.
+    /// The most distinct values that are kept. Values are rounded to fewer digits until they fit.
     static final int MOST_VALUES = 20_000;
 
     private static final Pattern CALL = Pattern.compile("\\s*empirical\\s*\\((.*)\\)\\s*");
@@ -36,14 +37,14 @@ public record Measured(Inputs inputs, Problems problems) {
     private static final List<String> OPTIONS =
             List.of("file", "unit", "column", "tag", "encoding");
 
-    /// An answer in the output of `ping`, whatever its language: it names the time to live, or the
-    /// time in English. One that came twice does not count.
+    /// A reply line of `ping` in any language: it has `ttl=`, or the English `time`. Duplicate
+    /// replies are excluded.
     private static final Pattern PING =
             Pattern.compile(
                     "(?im)^(?!.*DUP!)(?=.*\\b(?:ttl=|time[=<]))"
                             + ".*?[=<]\\s*(\\d+(?:[.,]\\d+)?)\\s*ms\\b");
 
-    /// How far into a file the first answer of `ping` may be.
+    /// The number of leading characters from which the file's format is detected.
     private static final int BEGINNING = 20_000;
 
     /// Whether a value is a distribution in a file.
@@ -60,7 +61,7 @@ public record Measured(Inputs inputs, Problems problems) {
                 : List.of();
     }
 
-    /// Reads a distribution; nothing if that is not possible, which is said.
+    /// Reads a distribution, or reports a problem and returns empty.
     Optional<Object> read(Scalar named) {
         var options = options(named);
         if (options.isEmpty()) {
@@ -79,11 +80,11 @@ public record Measured(Inputs inputs, Problems problems) {
         }
     }
 
-    /// The times in a file, in nanoseconds, the shortest first.
+    /// The times in a file, in nanoseconds, in ascending order.
     ///
-    /// @param rows a text that the lines have whose times count; all count if left out
-    /// @param options the unit, the column, the tag and the encoding, as far as they are given
-    /// @throws IllegalArgumentException if the file has none; the message says why
+    /// @param rows only lines that contain this text are read; empty for all lines
+    /// @param options the unit, column, tag and encoding, where specified
+    /// @throws IllegalArgumentException if the file has no valid times
     public Optional<double[]> times(
             Place named, String file, Optional<String> rows, Map<String, String> options) {
         return inputs.read(named, file, Optional.ofNullable(options.get("encoding")))
@@ -101,7 +102,7 @@ public record Measured(Inputs inputs, Problems problems) {
                 });
     }
 
-    /// The first line, and those that have a text.
+    /// Keeps the header line and the lines that contain a text.
     private static Input only(String text, Input input) {
         var lines = input.text().lines().toList();
         var kept =
@@ -116,7 +117,7 @@ public record Measured(Inputs inputs, Problems problems) {
         return new Input(input.name(), input.bytes(), kept, input.isLegacy());
     }
 
-    /// What stands in the brackets, by name; nothing if it cannot be read, which is said.
+    /// Parses the arguments of `empirical(…)`, or reports a problem and returns an empty map.
     private Map<String, String> options(Scalar named) {
         var options = new LinkedHashMap<String, String>();
         for (var argument : arguments(named.text())) {
@@ -160,7 +161,7 @@ public record Measured(Inputs inputs, Problems problems) {
         return known;
     }
 
-    /// Half of what `ping` says, which measures there and back.
+    /// Reads one-way latencies, by halving the round-trip times of `ping`.
     private SortedMap<BigDecimal, Long> ping(Input input) {
         var counts = new TreeMap<BigDecimal, Long>();
         PING.matcher(input.text())

@@ -6,13 +6,14 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// What a file is that is no text, by its first bytes: its name may say otherwise.
+/// Recognizes common binary formats, such as Excel workbooks and gzip, by their magic bytes. It
+/// gives a helpful error when a scenario names such a file where text is expected.
 final class NoText {
     private NoText() {}
 
     private static final String SAVE = "; save the sheet as CSV";
 
-    /// What files begin with, what that is called, and what can be done about it.
+    /// The description and remedy for each magic prefix.
     private static final Map<String, String> KINDS = new LinkedHashMap<>();
 
     static {
@@ -27,7 +28,7 @@ final class NoText {
         KINDS.put("%PDF-", "a PDF; copy the table into a CSV file");
     }
 
-    /// The kind of a file, and what to do with it; nothing if it may be text.
+    /// The description of a binary file with a remedy; empty if the file may be text.
     static Optional<String> kind(byte[] bytes) {
         var beginning =
                 new String(

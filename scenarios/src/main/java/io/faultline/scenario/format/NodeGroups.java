@@ -2,8 +2,8 @@ package io.faultline.scenario.format;
 
 import java.util.List;
 
-/// A setting that gives names to groups of nodes. In the settings that are bound after it, the name
-/// of a group stands for its members in every list of nodes.
+/// A scenario setting that defines named groups of nodes. In the settings that are parsed after it,
+/// a group's name in any list of nodes expands to the group's members.
 @FunctionalInterface
 public interface NodeGroups {
 

@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What the settings of a file are and where they are written, by the same paths as in [Bindings].
-/// Defaults are written nowhere.
+/// An index from setting paths, as in [Bindings], to their YAML nodes and source positions in a
+/// scenario file, so that messages can point at a setting. Defaulted settings have no entry.
 public final class Places {
     private final Map<String, Yaml> byPath = new HashMap<>(); // has no order
 
-    /// The places of everything in a tree.
+    /// Indexes all nodes of a tree.
     public static Places of(Mapping root) {
         var places = new Places();
         places.add("", root);
@@ -48,13 +48,13 @@ public final class Places {
         return Optional.ofNullable(byPath.get(path));
     }
 
-    /// What a setting is, on one line.
+    /// A setting's value, on one line.
     public Optional<String> value(String path) {
         return Optional.ofNullable(byPath.get(path))
                 .map(node -> node instanceof Scalar scalar ? scalar.text() : YamlWriter.flow(node));
     }
 
-    /// All texts that are written anywhere, in no order.
+    /// All string scalars, in no particular order.
     public Stream<String> texts() {
         return byPath.values().stream()
                 .filter(Scalar.class::isInstance)
@@ -68,7 +68,7 @@ public final class Places {
         return byPath.values().stream().flatMap(node -> node.place().preset().stream()).findAny();
     }
 
-    /// Where a setting is written, or else what it is a part of.
+    /// The position of a setting, or else of its nearest ancestor that the file has.
     public Place near(String path) {
         int end = Math.max(path.lastIndexOf('.'), path.lastIndexOf('['));
         return of(path).orElseGet(() -> near(path.substring(0, Math.max(0, end))));

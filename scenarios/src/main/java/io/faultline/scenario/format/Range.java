@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Which values a record takes, in the words in which it refuses others. It is found by trying:
-/// what a record takes is said by its constructor alone.
+/// Derives the valid range of a numeric or duration setting for the generated reference. Only the
+/// constructor of the settings record knows the range, so this class calls it with extreme values
+/// and extracts the rule from the error messages.
 final class Range {
 
     private static final List<Object> WHOLE = List.of(-1, 0, Integer.MAX_VALUE);
@@ -31,8 +32,8 @@ final class Range {
 
     private Range() {}
 
-    /// What a record says to extreme values of one of its components; empty if it takes them all,
-    /// or if it has no extremes.
+    /// The rules that extreme values of a component violate; empty if the record accepts them all,
+    /// or if the component's type has no extremes.
     static String of(Class<?> type, Component component) {
         var extremes = EXTREMES.get(raw(bare(component.type())));
         var parts = Component.of(type);
@@ -71,9 +72,9 @@ final class Range {
         }
     }
 
-    /// `strikes must be at least 1; got 0` says *at least 1*.
+    /// Extracts the rule from an error: `strikes must be at least 1; got 0` gives *at least 1*.
     ///
-    /// What is refused because of the values of other settings is named without these values.
+    /// A rule that depends on other settings is given without their values.
     private static Optional<String> rule(String refusal, String name) {
         if (!refusal.matches("(?s).*\\b" + name + "\\b.*")) {
             return Optional.empty(); // another setting is the matter
@@ -86,7 +87,7 @@ final class Range {
         return Optional.of(rule);
     }
 
-    /// Values that the record takes: defaults as far as they go.
+    /// Finds constructor arguments that the record accepts, using defaults where possible.
     private static Optional<Object[]> example(Class<?> type, List<Component> parts) {
         for (var lists : List.of(false, true)) {
             for (var optionals : List.of(false, true)) {

@@ -13,38 +13,39 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/// Times in a column of a CSV file, one in each row. They have a unit, or the name of their column
-/// says it, or the scenario.
+/// Reads latency samples from one column of a CSV file, detecting the separator, header and number
+/// format. The unit comes from the value itself, a unit column, the column name or the scenario.
 ///
-/// @param unit the unit that the scenario says
-/// @param wanted the name of the column; if left out, [SamplesColumn] finds it
+/// @param unit the unit that the scenario specifies
+/// @param wanted the name of the column; if empty, [SamplesColumn] finds it
 record Samples(Inputs inputs, Input input, Optional<TimeUnit> unit, Optional<String> wanted) {
 
-    /// The last stands in no file: a lone column has no separator, and its fractions may have
-    /// commas.
+    /// The last separator occurs in no file. It reads a single column, whose numbers may have
+    /// decimal commas.
     private static final char[] SEPARATORS = {',', ';', '\t', '|', '\u0001'};
 
-    /// So many rows tell how numbers are written.
+    /// The number of rows from which the number format is inferred.
     private static final int TELLING = 10_000;
 
-    /// So many rows tell where the header is.
+    /// The number of rows that are searched for the header.
     private static final int TOP = 50;
 
-    /// What a spreadsheet writes below its columns.
+    /// The labels of a spreadsheet's summary rows.
     private static final Pattern TOTAL =
             Pattern.compile("(?i)(grand |sub)?total:?|sum:?|average:?|avg:?|mean:?|median:?");
 
-    /// @param header the row above the first with a value; empty if there is none
-    /// @param first the position of the row below it
+    /// The detected layout of the file.
+    ///
+    /// @param header the row of column names; empty if there is none
+    /// @param first the index of the row below the header
     private record Form(char separator, List<Scalar> header, int first, int columns) {}
 
-    /// A value that is called the total or the mean of others. It is none of them if it stands
-    /// below them all.
+    /// A row that is labelled as a total or mean. It is skipped if no ordinary row follows.
     private record Total(long line, String label, BigDecimal nanos) {}
 
-    /// How often there is which time, in nanoseconds.
+    /// Returns the count of each latency, in nanoseconds.
     ///
-    /// @throws IllegalArgumentException with a message that says what is wrong
+    /// @throws IllegalArgumentException if the file has invalid values or none
     SortedMap<BigDecimal, Long> read() {
         var form = form();
         var rows =
@@ -168,7 +169,7 @@ record Samples(Inputs inputs, Input input, Optional<TimeUnit> unit, Optional<Str
         return new Times(decimals, said.orElse(TimeUnit.S)).length(text);
     }
 
-    /// The separator with which the rows have the most columns, and all as many.
+    /// Chooses the separator that gives the most columns with no row wider than the header.
     private Form form() {
         Form best = null;
         boolean hasValues = false;
@@ -210,10 +211,9 @@ record Samples(Inputs inputs, Input input, Optional<TimeUnit> unit, Optional<Str
         return best;
     }
 
-    /// The position of the row that names the columns of those below it; -1 if there is none. A row
-    /// without a value may stand between them.
+    /// The index of the header row; -1 if there is none. A row without values may follow it.
     ///
-    /// @param value that of the first row with a value
+    /// @param value the index of the first row with a value
     private int header(List<List<Scalar>> top, int value) {
         for (int i = 0; i < value && wanted.isPresent(); i++) {
             if (SamplesColumn.position(top.get(i).stream().map(Scalar::text).toList(), wanted.get())
@@ -243,8 +243,8 @@ record Samples(Inputs inputs, Input input, Optional<TimeUnit> unit, Optional<Str
         return Times.number(cell.text()).isPresent();
     }
 
-    /// What stands in place of a value is no name of a column. A name with digits has a unit, as in
-    /// `p99_ms`.
+    /// Whether a cell can be a column name, unlike a missing-value marker. A name with digits must
+    /// have a unit, as in `p99_ms`.
     private static boolean isName(Scalar cell) {
         var text = cell.text();
         return !Tables.isMissing(text)

@@ -7,13 +7,13 @@ import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/// Finds the column of a CSV file that has latencies, and does not take one that says when they
-/// were measured.
+/// Selects the latency column of a CSV file of measurements, from column names, units and values.
+/// It rejects timestamp columns, and asks the user to name the column if the choice is ambiguous.
 ///
-/// @param names those of its columns; empty if the file has none
-/// @param rows the first of those below them
-/// @param columns how many there are
-/// @param unit the unit that the scenario says
+/// @param names the column names; empty if the file has no header
+/// @param rows the first data rows
+/// @param columns the number of columns
+/// @param unit the unit that the scenario specifies
 record SamplesColumn(
         List<String> names, List<List<String>> rows, int columns, Optional<TimeUnit> unit) {
 
@@ -27,7 +27,7 @@ record SamplesColumn(
                     "latency|latencies|rtt|round"
                             + " ?trip|delay|duration|elapsed|response|took|lag|ping");
 
-    /// Seconds since 1970 from 2001 to 2039, or a thousandth, millionth or billionth of them.
+    /// A Unix timestamp from 2001 to 2039, in seconds, milliseconds, microseconds or nanoseconds.
     private static final Pattern SINCE_1970 =
             Pattern.compile("(1\\d|2[01])\\d{8}(\\d{3}){0,3}([.,]\\d+)?");
 
@@ -40,8 +40,10 @@ record SamplesColumn(
                 : names.stream().map(SamplesColumn::words).toList().indexOf(words(wanted));
     }
 
-    /// @param wanted the name that the scenario says
-    /// @throws IllegalArgumentException with a message that asks for the column, or for another one
+    /// Returns the index of the latency column.
+    ///
+    /// @param wanted the column name that the scenario specifies
+    /// @throws IllegalArgumentException if the column is missing, ambiguous or holds timestamps
     int find(Optional<String> wanted) {
         if (wanted.isPresent()) {
             int at = position(names, wanted.get());
@@ -102,7 +104,7 @@ record SamplesColumn(
         return values(column).stream().anyMatch(text -> Times.number(text).isPresent());
     }
 
-    /// Whether they have no unit of their own.
+    /// Whether a column has numbers without a unit.
     private boolean plain(int column) {
         return values(column).stream().anyMatch(Decimals.NUMBER.asMatchPredicate());
     }
@@ -134,7 +136,7 @@ record SamplesColumn(
         return MOMENT.matcher(words).find() && !LATENCY.matcher(words).find();
     }
 
-    /// Such a number of nanoseconds is a latency of a second or two.
+    /// Whether all values are Unix timestamps. Ten digits of nanoseconds are a latency instead.
     private boolean countsFrom1970(int column) {
         boolean isFine =
                 unit.or(() -> TimeUnit.in(name(column))).filter(TimeUnit.NS::equals).isPresent();
@@ -146,15 +148,15 @@ record SamplesColumn(
                                         && !(isFine && text.matches("\\d{10}([.,]\\d+)?")));
     }
 
-    /// A column that is called a latency, but has no unit, may be meant instead of one that has a
-    /// unit and is called otherwise.
+    /// Whether a column with a unit is the clear choice: it is named like a latency, or no other
+    /// column is.
     private boolean hasNoRival(int column) {
         return LATENCY.matcher(words(name(column))).find()
                 || all(i -> i != column && has(i) && LATENCY.matcher(words(name(i))).find())
                         .isEmpty();
     }
 
-    /// One that is called a latency, or else the last.
+    /// The column to suggest in an error: one that is named like a latency, or else the last.
     private String suggested() {
         var possible =
                 all(i -> !name(i).isEmpty() && has(i) && !isMoment(i)).stream()

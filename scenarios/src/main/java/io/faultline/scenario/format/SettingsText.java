@@ -20,8 +20,9 @@ import java.util.SequencedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Describes to people what [Binder] accepts: a section for each record, with a row for each of its
-/// settings, and one for each family, with its kinds.
+/// Generates the reference documentation of scenario settings, by reflection on the types that
+/// [Binder] accepts. Each record gets a section with a table of its settings, and each sealed
+/// family gets a section that lists its kinds.
 public final class SettingsText {
 
     private static final List<String> COLUMNS =
@@ -42,15 +43,15 @@ public final class SettingsText {
     private final SequencedMap<Class<?>, Place> places = new LinkedHashMap<>();
     private final Map<Class<?>, String> homes;
 
-    /// @param homes where types are described that stand in several places
+    /// @param homes for types that occur at several paths, the path at which each is documented
     public SettingsText(Map<Class<?>, String> homes) {
         this.homes = homes;
     }
 
-    /// Describes a type, and all that it consists of and that was not described before.
+    /// Adds a type, and all types within it that are not documented yet.
     ///
-    /// @param page that has it
-    /// @param path where it stands in a file, such as `topology`; empty for the whole file
+    /// @param page the documentation page
+    /// @param path the type's path in a file, such as `topology`; empty for the whole file
     public SettingsText with(String page, String path, Class<?> type) {
         place(page, path, type, path.isEmpty() ? page : path);
         return this;
@@ -179,12 +180,12 @@ public final class SettingsText {
         return part.formerly().isEmpty() ? "" : " (formerly `" + part.formerly() + "`)";
     }
 
-    /// What there is if nothing is said. An optional setting has to tell that itself.
+    /// The default to show if none is declared. An optional setting's description gives its own.
     private static String inItsPlace(Component part) {
         return !part.mayBeAbsent() ? "required" : raw(part.type()) == Optional.class ? "" : "none";
     }
 
-    /// What stands in a file; in capital letters if it is for people to choose.
+    /// The key of a setting; in upper case if the user chooses the key.
     private static String name(Class<?> type, Component part) {
         boolean isKey =
                 type.isAnnotationPresent(Keyed.class) && part.equals(Component.of(type).getFirst());
@@ -193,7 +194,7 @@ public final class SettingsText {
                 : isKey ? part.name().toUpperCase(Locale.ROOT) : part.name();
     }
 
-    /// What people write there.
+    /// The text of the Type column.
     private String type(Type type, String page) {
         var raw = raw(type);
         if (raw == Optional.class) {
@@ -245,7 +246,7 @@ public final class SettingsText {
                         .toList());
     }
 
-    /// The meanings of what may be chosen, each on a line of its own.
+    /// The definitions of an enum's constants, one per line.
     private static String choices(Type type) {
         var raw = raw(type);
         if (raw == Optional.class || raw == List.class) {
@@ -265,7 +266,7 @@ public final class SettingsText {
         return String.join("", lines);
     }
 
-    /// What a constant stands for; empty if its name says it all.
+    /// The definition of a constant; empty if it has none.
     public static String definition(Enum<?> constant) {
         try {
             var definition =

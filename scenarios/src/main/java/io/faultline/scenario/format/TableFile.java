@@ -7,7 +7,8 @@ import io.faultline.model.cluster.NodeId;
 import java.util.Map;
 import java.util.Optional;
 
-/// A CSV file that stands for a list, and how it is to be read; its name alone will do.
+/// The settings of a CSV file that a scenario gives instead of an inline list, such as a recorded
+/// failure log: how to interpret its times and host names. A scenario may give just the file name.
 @Shorthand("name")
 public record TableFile(
         @Setting("the name of the file, relative to this file") String name,

@@ -21,13 +21,14 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// A node of YAML with its position in the text. Unlike in the library's tree, an alias is a node
-/// of its own, with its own position.
+/// A YAML syntax tree node with its exact position in the source text, which [Insertion] uses to
+/// edit files in place. Unlike in the parser library's tree, an alias is a separate node with its
+/// own position.
 ///
-/// @param first the event that opens it
+/// @param first the parser event that opens the node
 /// @param last its last event with any text: comments after a block are not part of the block
-/// @param children the items of a list, or the keys and values of a mapping in turn
-/// @param target what it refers to, if it is an alias
+/// @param children the items of a list, or the alternating keys and values of a mapping
+/// @param target the anchored node, if this is an alias
 record TextNode(NodeEvent first, Event last, List<TextNode> children, Optional<TextNode> target) {
 
     private static final Place NOWHERE = Place.whole("");
@@ -80,7 +81,7 @@ record TextNode(NodeEvent first, Event last, List<TextNode> children, Optional<T
         return IntStream.range(0, children.size() / 2).map(i -> 2 * i);
     }
 
-    /// The aliases in this node that refer to another one.
+    /// The aliases within this node that refer to the given node.
     Stream<TextNode> aliasesOf(TextNode anchored) {
         return target.filter(it -> it.first.equals(anchored.first)).isPresent()
                 ? Stream.of(this)

@@ -9,17 +9,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/// Text as programs save it: in UTF-8, UTF-16 or UTF-32, with a byte-order mark or without.
+/// Reads input files up to a size limit, and decodes them as UTF-8, UTF-16 or UTF-32.
 ///
-/// Without a mark the first character tells, which is one of ASCII in every file that is read here:
-/// section 5.2 of the specification of YAML 1.2.2.
+/// Without a byte-order mark, the encoding is detected from the first character, which is assumed
+/// to be ASCII, as in section 5.2 of the YAML 1.2.2 specification.
 public final class Texts {
     private Texts() {}
 
-    /// What a file may have at most.
     private static final int MOST_BYTES = 64_000_000;
 
-    /// What is in a file; nothing if it is longer than any file that is read here.
+    /// The bytes of a file; empty if it exceeds the size limit.
     public static Optional<byte[]> read(Path file) throws IOException {
         try (var in = Files.newInputStream(file)) {
             return Optional.of(in.readNBytes(MOST_BYTES + 1))

@@ -4,7 +4,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// What a number without a unit counts.
+/// The unit of bare time values in an imported data file. It can be recognized from a column name
+/// such as `latency_ms`.
 public enum TimeUnit {
     NS(1),
     US(1_000),
@@ -26,13 +27,13 @@ public enum TimeUnit {
         return nanos;
     }
 
-    /// As it stands behind a number.
+    /// The suffix after a number, such as `ms`.
     String symbol() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /// The unit that the name of a column says, as in `latency_ms` and `RTT (ms)`. What counts
-    /// minutes and more is no latency, and a single letter may mean anything but seconds.
+    /// The unit in a column name, as in `latency_ms` and `RTT (ms)`. Minutes and longer units are
+    /// not recognized: they are no latencies, and their single letters are ambiguous.
     static Optional<TimeUnit> in(String name) {
         var words = name.replaceAll("([a-z])([A-Z])", "$1 $2").toLowerCase(Locale.ROOT);
         return WORD.matcher(words)
@@ -41,12 +42,12 @@ public enum TimeUnit {
                 .reduce((_, last) -> last);
     }
 
-    /// The unit that a text is the name of, perhaps in brackets: `ms`, `[seconds]`.
+    /// The unit that a text names, optionally in brackets: `ms`, `[seconds]`.
     static Optional<TimeUnit> named(String text) {
         return ofWord(text.toLowerCase(Locale.ROOT).replaceAll("^[\\[(]\\s*|\\s*[\\])]$", ""));
     }
 
-    /// The unit of a length of any kind, minutes and more included, by its name.
+    /// The unit with a name, including minutes, hours and days.
     static Optional<TimeUnit> ofLength(String word) {
         return switch (word.toLowerCase(Locale.ROOT)) {
             case "min", "mins", "minute", "minutes" -> Optional.of(M);

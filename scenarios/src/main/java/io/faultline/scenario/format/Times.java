@@ -14,10 +14,11 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// Reads times as logs have them: numbers, numbers with a unit, and dates.
+/// Parses the times and durations in imported logs and measurements into nanoseconds: bare numbers,
+/// numbers with a unit, Unix timestamps and dates.
 ///
-/// @param decimals how the log writes its numbers
-/// @param unit what a number without a unit counts
+/// @param decimals the file's number format
+/// @param unit the unit of bare numbers
 record Times(Decimals decimals, TimeUnit unit) {
 
     private static final String FORMS =
@@ -33,7 +34,7 @@ record Times(Decimals decimals, TimeUnit unit) {
                         + "(?:(?:T|\\s+)(\\d{1,2}):(\\d{2})(?::(\\d{2})(?:[.,](\\d{1,9})\\d*)?)?"
                         + "\\s*(Z|UTC|GMT|[-+]\\d{2}(?::?\\d{2})?)?)?");
 
-    /// The same without anything between its digits, as in `20050621105400`.
+    /// A date and time without separators, as in `20050621105400`.
     private static final Pattern COMPACT_DATE =
             Pattern.compile(
                     "((?:19|20)\\d{2})(\\d{2})(\\d{2})[T"
@@ -44,7 +45,7 @@ record Times(Decimals decimals, TimeUnit unit) {
     private static final Pattern DAY =
             Pattern.compile("(19|20)\\d{2}(0[1-9]|1[0-2])(0[1-9]|[12]\\d|3[01])");
 
-    /// The days since the end of 1899, from 1995 to 2050.
+    /// A spreadsheet serial date (days since the end of 1899) from 1995 to 2050.
     private static final Pattern SERIAL_DATE =
             Pattern.compile("(3[5-9]|4\\d|5[0-4])\\d{3}([.,]\\d+)?");
 
@@ -53,25 +54,25 @@ record Times(Decimals decimals, TimeUnit unit) {
     /// A number with a unit in which latencies are measured.
     private static final Pattern LATENCY = Pattern.compile("([-+]?\\d[\\d.,]*)\\s*[nuµμm]?s");
 
-    /// Numbers of seconds that are at least so great count from 1970: as times of a log of its own,
-    /// they would begin in its fourth year.
+    /// The least value, in nanoseconds, that counts as a Unix timestamp. As an offset from the
+    /// start of a log, it would be over three years.
     private static final BigDecimal EPOCH = new BigDecimal("1e17");
 
     private static final BigDecimal THOUSAND = BigDecimal.valueOf(1000);
 
-    /// What a time counts from.
+    /// The origin of a time.
     enum From {
         /// The beginning of the log.
         START,
-        /// That, or 1970 if it is too large for it.
+        /// The beginning of the log, or the Unix epoch if the value is too large for that.
         START_OR_EPOCH,
-        /// 1970, as its date says; the time zone is not known.
+        /// The Unix epoch, for a date without a time zone.
         DATE,
-        /// 1970, as its date and its time zone say.
+        /// The Unix epoch, for a date with a time zone.
         DATE_AND_ZONE
     }
 
-    /// A time.
+    /// A parsed time with its origin.
     record Moment(From from, BigDecimal nanos) {}
 
     /// Reads a time.
@@ -94,15 +95,15 @@ record Times(Decimals decimals, TimeUnit unit) {
         return new Moment(From.START, withUnit(text, FORMS));
     }
 
-    /// Whether a date without anything between its digits may as well be a time of a log of its
-    /// own: as a number of seconds, it is thousands of years.
+    /// Whether digits that look like a compact date are a plausible number in the unit. As seconds,
+    /// they would be thousands of years.
     private static boolean isNumberOf(String text, TimeUnit unit) {
         int longest = unit == TimeUnit.MS ? 12 : unit.compareTo(TimeUnit.MS) < 0 ? 14 : 0;
         return text.matches("\\d+") && text.length() <= longest;
     }
 
-    /// What is wrong with numbers that may as well be dates, with a place for one of them; nothing
-    /// if they cannot be. Single ones can be, but hardly all of a log.
+    /// An error template, with `%s` for an example, if all numbers of a log look like dates. Single
+    /// numbers may do so by coincidence, but hardly all.
     Optional<String> doubt(Collection<String> texts) {
         if (unit != TimeUnit.S || texts.isEmpty()) {
             return Optional.empty();
@@ -120,7 +121,7 @@ record Times(Decimals decimals, TimeUnit unit) {
                 .filter(_ -> areSerial);
     }
 
-    /// The number in a text that is one, or that is a number with a unit such as `ms`.
+    /// The numeric part of a bare number, or of a latency such as `12ms`.
     static Optional<String> number(String text) {
         if (Decimals.NUMBER.matcher(text).matches()) {
             return Optional.of(text);
@@ -129,7 +130,7 @@ record Times(Decimals decimals, TimeUnit unit) {
         return latency.matches() ? Optional.of(latency.group(1)) : Optional.empty();
     }
 
-    /// Reads how long something lasts.
+    /// Parses a duration.
     ///
     /// @throws IllegalArgumentException with a message that says how times are written
     BigDecimal length(String text) {
@@ -184,10 +185,9 @@ record Times(Decimals decimals, TimeUnit unit) {
         return date.group(group) == null ? 0 : Integer.parseInt(date.group(group));
     }
 
-    /// Whether the times of a log count from 1970: they are dates, or numbers that are too large
-    /// for a beginning of its own.
+    /// Whether the times of a log are absolute: dates, or numbers large enough for Unix timestamps.
     ///
-    /// @throws IllegalArgumentException if they do not all count from the same
+    /// @throws IllegalArgumentException if the times have different origins
     static boolean countFrom1970(Collection<Moment> moments) {
         var kinds = moments.stream().map(Moment::from).collect(Collectors.toSet());
         if (kinds.containsAll(Set.of(From.DATE, From.DATE_AND_ZONE))) {
@@ -204,7 +204,7 @@ record Times(Decimals decimals, TimeUnit unit) {
                         && moments.stream().allMatch(it -> it.nanos().compareTo(EPOCH) >= 0);
     }
 
-    /// A number that counts from 1970, in nanoseconds, whichever part of a second it counts.
+    /// Rescales a Unix timestamp to nanoseconds, inferring its unit from its magnitude.
     static BigDecimal epoch(BigDecimal nanos) {
         var scaled = nanos;
         while (scaled.compareTo(EPOCH.multiply(THOUSAND)) >= 0) {
@@ -213,13 +213,13 @@ record Times(Decimals decimals, TimeUnit unit) {
         return scaled;
     }
 
-    /// The date of a time that counts from 1970.
+    /// Formats nanoseconds since the Unix epoch as an ISO 8601 instant.
     static String date(BigDecimal nanos) {
         var parts = nanos.toBigInteger().divideAndRemainder(BigInteger.TEN.pow(9));
         return Instant.ofEpochSecond(parts[0].longValue(), parts[1].longValue()).toString();
     }
 
-    /// To the nanosecond, as durations are written.
+    /// Formats a duration, rounded to nanoseconds.
     static String print(BigDecimal nanos) {
         return Durations.print(nanos.setScale(0, RoundingMode.HALF_UP));
     }

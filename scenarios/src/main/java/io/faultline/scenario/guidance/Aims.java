@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Chooses what the aimed faults of one plan wait for. Given the plan's timed faults, it prefers
-/// triggers, hosts and windows that are [likely to fire][FiringOdds]; a few are long shots.
+/// Chooses the trigger, host and time window ([Aim]) for each event-triggered fault in one plan of
+/// a guided search. Given the plan's timed faults, it prefers combinations that are
+/// [likely to fire][FiringOdds]; a few choices ignore the odds.
 final class Aims {
 
     private static final double LIKELY = 0.85;

@@ -13,8 +13,9 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 
-/// The plans that reached new coverage, and the triggers that are known. It favours rare coverage,
-/// and the triggers at which the fewest faults have been aimed.
+/// The corpus of a coverage-guided fault search, as in a fuzzer: the fault plans whose runs reached
+/// new coverage, and statistics on every [Trigger] seen so far. Selection favours plans with rare
+/// coverage, and triggers at which few faults have been aimed.
 final class Corpus {
 
     /// Feedback has up to three moments of a trigger; fewer on average mean that it is scarce.
@@ -52,7 +53,7 @@ final class Corpus {
         }
     }
 
-    /// A moment of an earlier run, from which a new run takes another course.
+    /// A point in an earlier run up to which a new run replays it before diverging.
     record Branch(GuidedPlan plan, Feedback feedback, Moment moment) {
 
         /// Whether the fault at a position took effect in that run, as far as is known.
@@ -61,6 +62,8 @@ final class Corpus {
         }
     }
 
+    /// Records the feedback of a run, and keeps its plan if it reached new coverage.
+    ///
     /// @param plan empty if the run must not be varied
     void add(Optional<GuidedPlan> plan, Feedback feedback) {
         runs++;

@@ -5,7 +5,8 @@ import io.faultline.kernel.random.RandomStream;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
-/// The random choices of one plan.
+/// Sampling helpers (uniform, log-uniform, weighted choice) over the seeded random stream from
+/// which a guided search generates one fault plan.
 record Dice(RandomStream random) {
 
     boolean chance(double probability) {

@@ -24,12 +24,13 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// What a guided search learns from one run.
+/// The coverage of one run, which a guided search extracts from the trace to plan later runs.
+/// Coverage is measured in [Trigger] events: log lines, file operations and socket operations.
 ///
-/// @param features hashes of the triggers that occurred, and of each two that a process first
+/// @param features hashes of the triggers that occurred, and of each pair that a process first
 ///   reached in succession. The pairs distinguish paths through recovery
 /// @param moments a sample of the occurrences of triggers during chaos
-/// @param reach empty in the records of earlier releases
+/// @param reach when each trigger last occurred; empty in the records of earlier releases
 public record Feedback(
         SortedSet<Integer> features, List<Moment> moments, Optional<TriggerReach> reach) {
 
@@ -54,7 +55,7 @@ public record Feedback(
         moments = List.copyOf(moments);
     }
 
-    /// @param phases as they were in the run
+    /// @param phases the actual phases of the run
     public static Feedback of(Trace trace, Phases phases) {
         var kinds = new ArrayList<Class<?>>(List.of(ProgramStarted.class, FaultTookEffect.class));
         Arrays.stream(Trigger.Source.values()).forEach(source -> kinds.add(source.kind()));

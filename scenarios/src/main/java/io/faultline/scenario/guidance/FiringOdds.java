@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Estimates whether a fault that waits for a trigger will fire.
+/// Estimates, for a guided search, the probability that the [Trigger] of an event-triggered fault
+/// occurs within its time window, so that few runs are wasted on faults that never fire.
 ///
 /// Many triggers occur only while a host starts, or while the system reacts to a fault. The
 /// estimate is therefore the fraction of the earlier runs with the same [Outlook] in which the
@@ -16,7 +17,7 @@ final class FiringOdds {
     /// Makes an estimate from few runs cautious.
     private static final double PRIOR_MISSES = 0.25;
 
-    /// What happens to a host after some time.
+    /// The disturbance that a host sees after the window opens.
     enum Outlook {
         RESTART,
         /// No restart, but a fault somewhere.
@@ -26,7 +27,7 @@ final class FiringOdds {
 
     /// One host in one run, or all hosts together.
     ///
-    /// @param last by the fingerprint of a trigger; looked up, never iterated
+    /// @param last the last occurrence of each trigger, by fingerprint; looked up, never iterated
     private record History(long lastStart, long lastFault, Map<Integer, Long> last) {
 
         Outlook outlook(long from) {

@@ -14,10 +14,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Plans runs from the feedback of earlier ones. A plan is either new, or replays a run of the
-/// corpus up to a moment and continues with other faults. Both aim faults at known triggers.
+/// Generates the fault plans of a coverage-guided search from the [Feedback] of earlier runs. A
+/// plan is either new, or a mutation that replays a run of the [Corpus] up to some point and
+/// continues with other faults. Both mix timed faults with "aimed" faults, which fire on a known
+/// [Trigger] event.
 ///
-/// Its plans depend only on the scenario, the seeds, and the order of the calls.
+/// Plans are deterministic: they depend only on the scenario, the seeds and the order of calls.
 public final class Guide {
 
     /// The fraction of plans that vary an earlier one.
@@ -65,7 +67,7 @@ public final class Guide {
         return FaultSampler.of(scenario).isPresent() && scenario.phases().chaos().toMillis() > 0;
     }
 
-    /// Takes in the result of a run.
+    /// Adds the result of a run to the corpus.
     ///
     /// @param plan empty if the run must not be varied
     public void learn(Optional<GuidedPlan> plan, Feedback feedback) {

@@ -13,13 +13,14 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
 
-/// How one run of a guided search differs from the searched scenario.
+/// The plan of one run in a guided search: the seed, faults and load variation that are applied to
+/// the searched scenario.
 ///
-/// @param seed the seed of the run; a variation has that of the plan that it varies
-/// @param variesLoad whether it turns on `programs.varyLoad`
+/// @param seed the seed of the run; a variation reuses the seed of its parent plan
+/// @param variesLoad whether the plan turns on `programs.varyLoad`
 /// @param own the scenario's own faults
-/// @param generated roughly in order of their start; a variation keeps the positions of those that
-///   it replays, and with them their random numbers
+/// @param generated the generated faults, roughly in order of their start; a variation keeps the
+///   positions of the faults that it replays, and with them their random streams
 public record GuidedPlan(
         long seed, boolean variesLoad, List<PlannedFault> own, List<PlannedFault> generated) {
 

@@ -20,11 +20,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// Generates the faults of one plan. All times are milliseconds from the start of chaos.
+/// Generates the random faults of one run in a guided search, both timed and event-triggered
+/// ("aimed"). All times are milliseconds from the start of the chaos phase.
 ///
 /// A plan has a tempo, which is the typical length of its faults, and a load, which is the fraction
-/// of the targets that are down on average. Bounding the load keeps the system at work: one that
-/// has no quorum for most of a run shows little.
+/// of the targets that are down on average. Bounding the load keeps the system working: a run that
+/// mostly has no quorum reveals little.
 final class PlanBuilder {
 
     private static final double NANOS = 1e6;
@@ -173,7 +174,7 @@ final class PlanBuilder {
             return 0;
         }
         long period = length + (long) (tempo * dice.logUniform(0.5, 6)) + 1;
-        // A periodic fault first strikes one period after the start of its window.
+        // A periodic fault is first injected one period after the start of its window.
         long times =
                 start - period < earliest ? 1 : Math.min(repeats, (chaos - start - 1) / period + 1);
         long end = Math.min(chaos, start + (times - 1) * period + length);
@@ -331,7 +332,7 @@ final class PlanBuilder {
 
     private Optional<Fault> fault(List<NodeId> victims, List<String> choices) {
         for (int i = 0; i < ATTEMPTS; i++) {
-            // Some kinds cannot strike all hosts at once.
+            // Some kinds cannot target all hosts at once.
             var hosts = i < ATTEMPTS / 2 ? victims : victims.subList(0, 1);
             var fault =
                     sampler.sample(dice.any(choices), hosts, dice.uniform(0.3, 1), dice.random());

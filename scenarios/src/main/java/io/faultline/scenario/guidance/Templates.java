@@ -2,8 +2,9 @@ package io.faultline.scenario.guidance;
 
 import java.util.Optional;
 
-/// Generalises log lines and file names to regular expressions that also match their like. A word
-/// with a digit is taken to be variable: a time, number, address or identifier.
+/// Generalises log lines and file names to regular expressions, so that a [Trigger] also matches
+/// their counterparts in other runs. A word with a digit is considered variable: a time, number,
+/// address or identifier.
 final class Templates {
 
     private static final int SHORTEST = 3;

@@ -7,10 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The occurrences of a plan's timed faults, from which a planner foresees the state of each host.
-/// Times are milliseconds from the start of chaos.
+/// The intervals of the timed faults in a guided search's plan. The planner queries them to predict
+/// when each host is down or restarts. Times are milliseconds from the start of the chaos phase.
 final class TimedFaults {
 
+    /// One injection of a timed fault.
+    ///
     /// @param down the hosts that it takes out of service; empty if a role chooses them
     /// @param restarts whether its victims start again at its end
     record Strike(long from, long to, List<NodeId> down, boolean restarts) {}
@@ -36,7 +38,7 @@ final class TimedFaults {
                 .anyMatch(it -> it.from <= time && time < it.to && it.down.contains(host));
     }
 
-    /// Whether a strike is in progress, during which a role may be vacant.
+    /// Whether a fault is in progress, during which a role may be vacant.
     boolean isDisturbed(long time) {
         return all.stream().anyMatch(it -> it.from <= time && time < it.to);
     }

@@ -21,12 +21,14 @@ import io.faultline.scenario.format.Pattern;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 
-/// A kind of event in a program, at which a fault can be aimed in any run and on any host.
+/// A pattern for an event in a simulated program: a log line, a file operation or a socket
+/// operation. A guided search uses triggers as coverage points and injects faults when they occur.
+/// A trigger is independent of the run and the host.
 ///
 /// @param detail a regular expression for a line or a file name, or a port
 public record Trigger(Source source, String detail) {
 
-    /// What a program does.
+    /// The kind of event.
     public enum Source {
         PRINTED(Printed.class, "line"),
         FILE_CREATED(FileCreated.class, "file"),

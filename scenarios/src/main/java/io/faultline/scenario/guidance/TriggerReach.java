@@ -7,9 +7,9 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Until when each trigger occurred on each host during the chaos of one run. A fault whose window
-/// had opened before that time would have fired. Times are milliseconds from the start of chaos,
-/// and negative for what never happened in it.
+/// The last time at which each [Trigger] occurred on each host in one run's chaos phase. A fault
+/// whose window had opened before that time would have fired; [FiringOdds] builds on this. Times
+/// are milliseconds from the start of chaos, and negative for events that never occurred in it.
 ///
 /// @param effective the positions of the faults that took effect
 /// @param lastFault when the last fault began

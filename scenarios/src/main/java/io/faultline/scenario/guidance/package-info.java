@@ -1,4 +1,4 @@
-/// Plans the runs of a guided search from what earlier runs did.
+/// Coverage-guided fault search: plans each run from the coverage of earlier runs, like a fuzzer.
 ///
 /// Each run yields [io.faultline.scenario.guidance.Feedback]. The
 /// [io.faultline.scenario.guidance.Corpus] keeps the plans that reached new coverage, and the

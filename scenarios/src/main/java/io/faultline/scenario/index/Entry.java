@@ -20,18 +20,19 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Results in a folder, as a list of many shows them.
+/// One row of the [ResultsIndex]: a directory with the results of a run, search or other command.
+/// Its verdict is read from the first few kilobytes of the result file.
 ///
-/// @param folder where they are
-/// @param kind of what they are
-/// @param time when their last file was written
+/// @param folder the results directory
+/// @param kind the command that produced the results
+/// @param time when the result file was last written
 record Entry(Path folder, Kind kind, FileTime time) {
 
-    /// What is read of a file of results. All that is needed stands at its beginning, and the file
-    /// may be large.
+    /// The number of bytes read from a result file. The file may be large, and all needed fields
+    /// are at its beginning.
     private static final int HEAD = 4096;
 
-    /// What results may be of.
+    /// The kinds of results.
     enum Kind {
         RUN("result.json", "report.html"),
         SEARCH("summary.json", "summary.html"),
@@ -39,33 +40,33 @@ record Entry(Path folder, Kind kind, FileTime time) {
         TUNE("tune.json", "tune.html"),
         SHRINK("shrunk.txt", "shrunk.html"),
         EXPLANATION("explain.json", "explain.html"),
-        /// A search or a sweep that goes on, or was killed.
+        /// A search or a sweep that is still running, or was killed.
         UNFINISHED("runs.ndjson", "");
 
         private final String file;
         private final String page;
 
-        /// @param file by which they are known
-        /// @param page what is opened
+        /// @param file the file that identifies this kind of results
+        /// @param page the HTML report to link to
         Kind(String file, String page) {
             this.file = file;
             this.page = page;
         }
 
-        /// Of what the results in a folder with these files are.
+        /// The kind of results in a directory with these files.
         static Optional<Kind> of(Set<String> files) {
             return List.of(values()).stream().filter(kind -> files.contains(kind.file)).findFirst();
         }
     }
 
-    /// What came of it.
+    /// The summary that the index shows.
     ///
     /// @param tone `held`, `violated`, `inconclusive` or `neutral`
     /// @param word the verdict
     /// @param scenario the name of the scenario
-    /// @param seeds which seeds
-    /// @param remark what else there is to say
-    /// @param sets what `--set` had changed in the scenario, as far as its runs have it in common
+    /// @param seeds the seeds, as text
+    /// @param remark further details
+    /// @param sets the `--set` overrides that all runs have in common
     record Outcome(
             String tone,
             String word,
@@ -87,8 +88,8 @@ record Entry(Path folder, Kind kind, FileTime time) {
         return new Entry(folder, kind, Files.getLastModifiedTime(folder.resolve(kind.file)));
     }
 
-    /// What is opened to see it. Results of an earlier version may have no page. What is unfinished
-    /// has that which it will have in the end.
+    /// The file to link to: the HTML report, or the result file if there is none, as with earlier
+    /// versions. Unfinished results link to the report of their search, sweep or tuning.
     Path page() {
         return (kind == Kind.UNFINISHED
                         ? Stream.of(Kind.SEARCH, Kind.SWEEP, Kind.TUNE)
@@ -99,7 +100,7 @@ record Entry(Path folder, Kind kind, FileTime time) {
                 .orElse(folder.resolve(kind.file));
     }
 
-    /// What came of it; of files that cannot be read, that they are damaged.
+    /// Reads the summary. A file that cannot be parsed is reported as damaged.
     Outcome outcome() throws IOException {
         if (kind == Kind.UNFINISHED) {
             return new Outcome(
@@ -137,7 +138,7 @@ record Entry(Path folder, Kind kind, FileTime time) {
         };
     }
 
-    /// The values of `--set` in the first of the commands that repeat runs.
+    /// The values of `--set` in the first replay command.
     private static List<String> sets(String commands) {
         var words = ShellWords.of(commands.split(", \\./")[0]);
         return IntStream.range(1, words.size())
@@ -218,8 +219,8 @@ record Entry(Path folder, Kind kind, FileTime time) {
         }
     }
 
-    /// The fields of an object and of those in it, as far as the text goes: `runs.failed`. The
-    /// texts of a list are one, with commas between them.
+    /// Flattens possibly truncated JSON into dotted paths such as `runs.failed`. The items of an
+    /// array are joined with commas.
     private static Map<String, String> fields(String text) {
         var fields = new LinkedHashMap<String, String>();
         var names = new ArrayDeque<String>();
@@ -240,7 +241,7 @@ record Entry(Path folder, Kind kind, FileTime time) {
                 }
             }
         } catch (JacksonException _) {
-            // The text ends in the middle.
+            // The text is truncated.
         }
         return fields;
     }

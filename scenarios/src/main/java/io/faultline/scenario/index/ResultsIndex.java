@@ -24,17 +24,17 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 
-/// `out/index.html`: all runs and campaigns whose results are in a folder, the newest first.
+/// Writes `out/index.html`, which lists all runs, searches and sweeps whose results are below a
+/// directory, newest first.
 ///
-/// It is no result itself: it says when files were written, and changes with each command.
-///
-/// @param folder the folder
+/// Unlike results, the index is not deterministic: it shows file times, and changes with each
+/// command.
 public record ResultsIndex(Path folder) {
 
     /// The name of the page.
     public static final String NAME = "index.html";
 
-    /// Where results go if nothing else is said.
+    /// The default results directory.
     public static final Path USUAL = Path.of("out");
 
     private static final int MOST_LEVELS = 3;
@@ -42,7 +42,7 @@ public record ResultsIndex(Path folder) {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-    /// Makes the page of the usual folder anew, if results went there.
+    /// Regenerates the index of the default directory, if the results were written there.
     ///
     /// @param results where results were written
     public static void renew(Path results) throws IOException {
@@ -72,7 +72,7 @@ public record ResultsIndex(Path folder) {
 
     private record Row(Entry entry, Entry.Outcome outcome) {}
 
-    /// Folders that are deleted meanwhile, or that may not be read, are left out.
+    /// Skips directories that are unreadable or deleted concurrently.
     private static void collect(Path folder, int level, List<Entry> found) {
         var below = new TreeMap<String, Path>();
         try (var files = Files.newDirectoryStream(folder)) {
@@ -149,7 +149,7 @@ public record ResultsIndex(Path folder) {
         html.raw("</tr>\n");
     }
 
-    /// The way from the page to a file, as browsers take it.
+    /// The relative URL from the index to a file.
     private String address(Path file) {
         var way =
                 StreamSupport.stream(folder.relativize(file).spliterator(), false)

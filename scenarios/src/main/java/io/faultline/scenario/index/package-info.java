@@ -1,2 +1,2 @@
-/// What there is in a folder with many results.
+/// The HTML index of all results in an output directory.
 package io.faultline.scenario.index;

@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The runtime annotations of a class, member or parameter, by their simple names.
+/// The runtime annotations of a class, member or parameter in a user's class file, queried by
+/// simple name. `init` uses them to discover HTTP routes and field constraints.
 record Annotations(List<Annotation> all) {
 
     static Annotations of(AttributedElement element) {
@@ -31,7 +32,7 @@ record Annotations(List<Annotation> all) {
         return new Annotations(Stream.concat(all.stream(), more.all.stream()).toList());
     }
 
-    /// Those in and below some packages.
+    /// The annotations from the given packages and their subpackages.
     Annotations in(List<String> packages) {
         return new Annotations(
                 all.stream()
@@ -52,7 +53,7 @@ record Annotations(List<Annotation> all) {
         return !named(names).all.isEmpty();
     }
 
-    /// The first value of the first of some elements that one of the annotations has.
+    /// The value of the first listed element that any annotation has; for an array, its first item.
     Optional<String> text(String... elements) {
         return Stream.of(elements)
                 .flatMap(name ->

@@ -23,8 +23,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The effective settings of a service: its configuration files for the active profiles, and its
-/// environment variables. Names are matched as in Spring's relaxed binding.
+/// The effective configuration of a user's service, from which `init` generates a scenario: its
+/// configuration files for the active profiles, overridden by its environment variables. Names are
+/// matched as in Spring's relaxed binding.
 final class ApplicationConfig {
 
     static final String PROFILES = "spring.profiles.active";
@@ -213,7 +214,7 @@ final class ApplicationConfig {
         return list(PROFILES);
     }
 
-    /// The profiles that have a file or document of their own.
+    /// The profiles that have a dedicated file or document.
     List<String> knownProfiles() {
         return documents.stream()
                 .flatMap(it -> it.profiles.stream())

@@ -16,7 +16,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The services that a module connects to, and the settings that point it at their simulated hosts.
+/// Detects which databases and brokers a user's module needs, from its dependencies and
+/// configuration. For the scenario that `init` generates, it assigns each a simulated host and
+/// computes the configuration overrides that point the module at that host.
 final class BackingServices {
 
     /// Client libraries of servers that Faultline does not provide.

@@ -11,7 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// A declared client for one program: a workload and a way to log in.
+/// A candidate test client for the scenario that `init` generates: the program to call, a
+/// write-and-list workload, and a way to log in. [DraftRun] tests whether a candidate works.
 record ClientDraft(ProgramDraft program, WorkloadDraft workload, int loginIndex) {
 
     /// The name of the client in the scenario, and of the account that it registers.
@@ -85,7 +86,7 @@ record ClientDraft(ProgramDraft program, WorkloadDraft workload, int loginIndex)
         return settings;
     }
 
-    /// What it does, one line each.
+    /// Describes the client's requests for the user, one line each.
     List<String> findings() {
         var login =
                 login(NAME).routes().stream()

@@ -20,7 +20,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The services of a project's Docker Compose files.
+/// The services in a project's Docker Compose files. `init` takes host names, environment variables
+/// and database init scripts from them for the generated scenario.
 record ComposeFile(List<Service> services) {
 
     private static final int MAX_EXTENDS = 5;

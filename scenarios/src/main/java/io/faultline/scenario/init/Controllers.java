@@ -35,7 +35,8 @@ final class Controllers {
         this.types = new JavaTypes(classes);
     }
 
-    /// The GET and POST routes without path variables. An interface alone is taken for a client.
+    /// The GET and POST routes without path variables. An unimplemented interface counts as an HTTP
+    /// client, and is ignored.
     static List<HttpRoute> routes(ProjectModule module) throws IOException {
         try (var classes = new ProjectClasses(module)) {
             var own = classes.own();

@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The jars on the class path of a module, by file name.
+/// The jar file names on the class path of a user's module, from which `init` detects frameworks,
+/// client libraries and their versions.
 record Dependencies(List<String> jars) {
 
     static Dependencies of(ProjectModule module) {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Finds the files of a project that describe its deployment and its API.
+/// Finds the Docker Compose files and possible OpenAPI documents in a user's project, for `init`.
 final class DescriptorFiles {
 
     private static final int DEPTH = 6;

@@ -25,8 +25,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// A short run of a draft without faults. With one client, it passes if that client becomes ready
-/// and its writes are listed. With several, it shows which of them become ready.
+/// A short fault-free trial run of a scenario that `init` has drafted, to test candidate clients.
+/// With one client, it passes if that client becomes ready and its writes are listed. With several,
+/// it shows which of them become ready.
 final class DraftRun {
 
     /// The time for services that find each other through a registry.

@@ -10,7 +10,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// How a Dropwizard application starts: with a command and a configuration file as its arguments.
+/// The launch settings of a Dropwizard application, for the scenario that `init` generates: its
+/// configuration file, its command-line arguments, and the other files that it needs.
 ///
 /// @param file the configuration file
 record DropwizardLaunch(Path file, ApplicationConfig config) {

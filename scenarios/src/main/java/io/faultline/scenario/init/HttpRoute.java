@@ -6,12 +6,13 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// An HTTP endpoint of a service.
+/// An HTTP endpoint of a user's service, which `init` has found in annotations or in an OpenAPI
+/// document.
 ///
 /// @param method `GET` or `POST`
-/// @param headers the request headers that it needs
-/// @param parameters the query parameters that it needs
-/// @param options its optional query parameters
+/// @param headers the required request headers
+/// @param parameters the required query parameters
+/// @param options the optional query parameters
 record HttpRoute(
         String method,
         String path,

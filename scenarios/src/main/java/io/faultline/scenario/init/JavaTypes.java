@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Derives the JSON form of Java types from their fields, and from the annotations of Jackson, Bean
-/// Validation and JPA.
+/// Derives the JSON structure ([JsonType]) of a service's request and response classes from their
+/// fields, and from the annotations of Jackson, Bean Validation and JPA.
 record JavaTypes(ProjectClasses classes) {
 
     private static final Set<String> COLLECTIONS =
@@ -130,7 +130,7 @@ record JavaTypes(ProjectClasses classes) {
         return fields.isEmpty() ? JsonType.UNKNOWN : JsonType.objectOf(fields);
     }
 
-    /// Those of a field and of its getter.
+    /// The annotations of a field and of its getter.
     private static Annotations annotations(ClassModel owner, FieldModel field) {
         var name = field.fieldName().stringValue();
         return owner.methods().stream()

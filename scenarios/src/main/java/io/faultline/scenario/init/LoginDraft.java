@@ -10,11 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The set-up requests with which a client may log in.
+/// A guessed login sequence for the client that `init` generates: setup requests to routes that
+/// look like a registration and a login, and the headers that carry the resulting token.
 ///
-/// @param routes those of the steps
+/// @param routes the routes of the steps
 /// @param steps a login, after a registration if there is one
-/// @param headers those that send the saved token; none if the session is a cookie
+/// @param headers the headers that send the saved token; none if the session is a cookie
 record LoginDraft(
         List<HttpRoute> routes, List<Map<String, Object>> steps, Map<String, String> headers) {
 

@@ -197,7 +197,7 @@ final class OpenApiDocument {
                                 Optional.ofNullable(schema.getMaxLength())
                                         .map(Long::valueOf)
                                         .orElse(Long.MAX_VALUE))
-                        // Unlike that of Bean Validation, the pattern may match anywhere.
+                        // Unlike in Bean Validation, the pattern may match anywhere.
                         .with(
                                 "pattern",
                                 Optional.ofNullable(schema.getPattern())

@@ -4,7 +4,8 @@ import java.util.Collection;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Replaces each `${name}` and `${name:default}` in a setting. They may be nested.
+/// Resolves Spring-style `${name}` and `${name:default}` placeholders in the configuration values
+/// of a user's project. Placeholders may be nested.
 final class Placeholders {
 
     private static final int MAX_DEPTH = 20;

@@ -19,8 +19,8 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// The entry of `programs` for one module, from its configuration, its dependencies and its service
-/// in Docker Compose.
+/// Derives one entry of `programs` in the scenario that `init` generates, from a module's
+/// configuration, its dependencies and its Docker Compose service.
 final class ProgramDraft {
 
     static final int DEFAULT_PORT = 8080;
@@ -189,7 +189,7 @@ final class ProgramDraft {
                 .orElse(Map.of());
     }
 
-    /// The files that it needs in its directory, by their paths there.
+    /// The files that the program needs, by their paths in its working directory.
     Map<String, Path> files() {
         return dropwizard.map(it -> it.files(module.directory())).orElse(Map.of());
     }

@@ -20,7 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The class files of a module and its dependencies. It parses them, and loads none.
+/// Reads the class files of a user's module and its dependencies with the ClassFile API, without
+/// loading them, and resolves their generic supertypes. `init` finds routes and JSON types in them.
 final class ProjectClasses implements Closeable {
 
     private final ProjectModule module;

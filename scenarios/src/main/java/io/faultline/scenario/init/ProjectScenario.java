@@ -24,8 +24,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A scenario for a built project: a program for each service in it, their backing services, a
-/// client and random faults.
+/// Generates a scenario file for a user's built Java project, for the `init` command. The scenario
+/// has a program for each service module, their databases and brokers, a client and random faults.
 public final class ProjectScenario {
 
     /// The directory beside the scenario that links to the files of programs.
@@ -62,7 +62,7 @@ public final class ProjectScenario {
     /// @param isReplicated whether the program runs on two hosts
     record Choice(Optional<ClientDraft> client, boolean isReplicated) {}
 
-    /// @param modules those of the build; at least one has a main class
+    /// @param modules the modules of the build; at least one has a main class
     /// @param folder the real path of the directory of the scenario file
     /// @throws IllegalArgumentException if the project's configuration is invalid
     public ProjectScenario(Project project, List<ProjectModule> modules, Path folder)
@@ -147,7 +147,7 @@ public final class ProjectScenario {
                 .orElseThrow();
     }
 
-    /// Empty if there is no such name.
+    /// Converts a text to a valid host name; empty if that is not possible.
     private static String hostname(String text) {
         var name =
                 text.toLowerCase(Locale.ROOT)

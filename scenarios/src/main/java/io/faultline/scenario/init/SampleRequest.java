@@ -17,8 +17,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A valid request for a POST route, as far as its types reveal one, with the places in it that can
-/// carry the client's id.
+/// Builds an example request for a POST route from its types and constraints, for the client that
+/// `init` generates. It also finds the headers, parameters and fields that can carry a write's
+/// unique id.
 record SampleRequest(HttpRoute route) {
 
     static final String ID = "$id";
