@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// Opens and closes the outages of shards, and adds them up. Only the latest outage of each shard
-/// and those longer than `slo` are kept.
+/// Opens and closes the outages of shards while a trace is replayed, and totals them for the impact
+/// report. Only the latest outage of each shard and those longer than the SLO are kept.
 final class Outages {
 
     private final long slo;
@@ -57,7 +57,7 @@ final class Outages {
         return shard.outage;
     }
 
-    /// The run is over.
+    /// Closes a shard's last outage at the end of the run.
     void finish(Shard shard, long end) {
         if (shard.isUnavailable) {
             shard.outage.to = end;

@@ -18,8 +18,9 @@ import io.faultline.report.course.Course;
 
 import java.time.Duration;
 
-/// Counts requests, charges failed ones to faults, and finds the outages that only clients see: a
-/// shard that is up, but fails every request or answers it later than `slo`.
+/// Counts client requests for the impact report and attributes the failed ones to faults. Also
+/// finds the outages that only clients see: a shard that is up, but fails every request or answers
+/// it later than the SLO.
 final class Requests {
 
     /// Fewer bad requests in a row are bad luck, not an outage.

@@ -1,6 +1,6 @@
 package io.faultline.report.impact;
 
-/// How an outage ended.
+/// The way in which a shard's outage ended, as shown in the impact report's "service back" column.
 public enum ServiceBack {
     /// There was no outage.
     UNINTERRUPTED,

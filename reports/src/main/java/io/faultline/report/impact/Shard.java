@@ -6,13 +6,14 @@ import io.faultline.model.cluster.NodeId;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.observation.Observed.DownCause;
 
-/// The ground truth about one shard, as far as the trace has been read.
+/// The mutable ground truth about one shard's availability, which [ShardStates] and its
+/// collaborators update while the trace is replayed for the impact report.
 final class Shard {
 
     final PartitionId id;
     final NodeId node;
 
-    /// How many entities it owns, or with buckets, how many buckets it took last.
+    /// The number of entities that it owns or, with buckets, of buckets whose newest owner it is.
     long owned;
 
     boolean gaveAllAway;
@@ -23,7 +24,7 @@ final class Shard {
     boolean isRestoring;
     boolean isDeclaredFailed;
 
-    /// Why its node is of no use; null while it is up.
+    /// Why its node is unavailable; null while the node is up.
     DownCause down;
 
     long downSince = NOT_YET;

@@ -37,8 +37,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Tracks which shards are unavailable, and which fault keeps each of them so. Availability is
-/// decided at the end of an instant, so a gap of length zero is no outage.
+/// Tracks, for the impact report, which shards are unavailable and which fault is responsible for
+/// each. Availability is decided at the end of an instant, so a gap of length zero is no outage.
 final class ShardStates {
 
     private final Course course;
@@ -55,7 +55,7 @@ final class ShardStates {
     private boolean arePaused;
     private Shard recovering;
 
-    /// The shard that took a bucket by the newest decision, and the one that is short of it.
+    /// A bucket's newest and previous owners, and the owner that fails to serve it, if any.
     private static final class Holding {
         Shard owner;
         Shard formerOwner;
@@ -191,7 +191,7 @@ final class ShardStates {
         shard.down = DownCause.CRASHED;
     }
 
-    /// From now on a fault keeps a shard down.
+    /// Makes a fault responsible for a shard's being down from now on.
     private static void hold(Shard shard, Injection fault, long now) {
         if (shard.down != null) {
             shard.fault.shardsDown--;

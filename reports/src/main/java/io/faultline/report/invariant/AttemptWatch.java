@@ -24,15 +24,17 @@ import java.util.HashSet;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/// Watches what attempts to recover a partition go through.
+/// The built-in invariant checks on a shard's recovery attempts: phase order, the attempt limit,
+/// retry or escalation after a failure, and quiescence during redistribution. Each method
+/// subscribes to a trace replay and reports violations to [Breaches].
 final class AttemptWatch {
 
     private AttemptWatch() {}
 
     /// An attempt goes through DETECTING, REDISTRIBUTING, REBALANCING, VALIDATING and COMPLETE in
-    /// this order, or fails from anywhere, and succeeds only after VALIDATING. It may be broken off
-    /// by a later attempt, which starts from DETECTING. Where a partition comes back in portions,
-    /// the phases in between are entered again for each.
+    /// this order, may fail in any phase, and succeeds only after VALIDATING. A later attempt may
+    /// abort it and start from DETECTING. If a shard is restored in batches, the intermediate
+    /// phases repeat for each batch.
     static void phasesInOrder(Course course, Breaches breaches) {
         var current = new HashMap<PartitionId, PhaseEntered>();
         var partlyBack = new HashSet<PartitionId>(); // asked for members, never iterated
@@ -66,7 +68,7 @@ final class AttemptWatch {
                 });
     }
 
-    /// As at the end of the first phase.
+    /// The same attempt, as if it were in its first phase.
     private static PhaseEntered detected(PhaseEntered last) {
         return new PhaseEntered(last.partition(), RecoveryPhase.DETECTING, last.attempt());
     }
@@ -102,19 +104,19 @@ final class AttemptWatch {
                         .formatted(entered.phase(), entered.attempt(), entered.partition());
     }
 
-    /// A recovery makes no more attempts than the protocol allows before it is left to an operator.
-    /// The count starts anew when the status of the partition changes while no attempt is under
-    /// way, and when an operator asks for another recovery of it; an attempt that is under way goes
-    /// on, and those that follow count on. One that an operator has broken off is replaced by the
-    /// next at once, which may be one more than there are, if it was the last. If the shard fails
-    /// again during its last attempt, the recovery that is queued for that failure has a new count.
+    /// A recovery makes no more attempts than the protocol allows before it is escalated to an
+    /// operator. The count restarts when the shard's status changes while no attempt is running,
+    /// and when an operator requests another recovery; a running attempt continues, and later ones
+    /// count on from it. An attempt that an operator aborts is replaced at once, which may exceed
+    /// the limit by one. If the shard fails again during its last attempt, the recovery that is
+    /// queued for that failure has a new count.
     static void attemptsBounded(Course course, Rules rules, Breaches breaches) {
         var finished = new HashMap<PartitionId, Integer>();
         var replacement = new HashMap<PartitionId, Integer>();
         var failedAgain = new HashSet<PartitionId>();
         var underWay = new HashSet<PartitionId>();
         course.on(LockGranted.class).then((_, granted) -> underWay.add(granted.partition()));
-        // A recovery that is called off before its first phase finishes no attempt.
+        // A recovery that is cancelled before its first phase finishes no attempt.
         course.on(LockReleased.class).then((_, it) -> underWay.remove(it.partition()));
         course.on(AttemptFinished.class)
                 .then((entry, attempt) -> {
@@ -154,9 +156,9 @@ final class AttemptWatch {
                 .then((_, action) -> finished.keySet().removeIf(id -> Operators.retry(action, id)));
     }
 
-    /// A failed attempt is followed by the wait for the next one; the last attempt that the
-    /// protocol allows is followed by an operator, and no other is. Both come at the same instant.
-    /// Nothing needs to follow if the partition is not taken to be failed any more.
+    /// A failed attempt is followed, at the same instant, by a scheduled retry or, if and only if
+    /// it was the last one allowed, by escalation to an operator. Nothing needs to follow if the
+    /// shard is no longer considered failed.
     static void failedAttemptsFollowedUp(Course course, Rules rules, Breaches breaches) {
         var belief = course.belief();
         var open = new TreeMap<PartitionId, AttemptFinished>();
@@ -203,8 +205,8 @@ final class AttemptWatch {
                 });
     }
 
-    /// Entities are redistributed only when no operation is in flight. Broken where recoveries go
-    /// ahead when the time for operations in flight is over.
+    /// Entities are redistributed only when no operation is in flight. Violated if recoveries
+    /// proceed after the wait for in-flight operations times out.
     static void redistributionAtRest(Course course, Breaches breaches) {
         var inFlight = new PauseTimedOut[1];
         course.on(PauseTimedOut.class).then((_, timedOut) -> inFlight[0] = timedOut);

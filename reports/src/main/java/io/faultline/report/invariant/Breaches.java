@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// The places where an invariant does not hold, as they are found.
+/// Collects the violations of one invariant while a trace is replayed, and holds the result to
+/// report (held or inconclusive) if there are none.
 public final class Breaches {
 
     private final List<Violation> found = new ArrayList<>();
@@ -19,27 +20,27 @@ public final class Breaches {
     private String finding;
     private Optional<Anomaly> anomaly = Optional.empty();
 
-    /// An observation breaks it.
+    /// Records that an entry violates the invariant.
     ///
     /// @param sentence what is wrong, without a full stop, with `%s` for each of the parts
     void add(Trace.Entry entry, String sentence, Object... parts) {
         found.add(new Violation(entry, sentence.formatted(parts)));
     }
 
-    /// Those that are only looked for when the run has been read.
+    /// Registers a check that runs only after the whole trace has been read.
     void inWhole(Supplier<List<Violation>> whole) {
         this.whole = whole;
     }
 
-    /// Says what it means if there is none.
+    /// Sets the result to report if there is no violation.
     ///
-    /// @param answer that it holds, or that nothing is known of it
+    /// @param answer held or inconclusive
     void orElse(Answer answer, String finding) {
         this.answer = answer;
         this.finding = finding;
     }
 
-    /// The first of them is an anomaly in the client history.
+    /// Records the client history anomaly behind the first violation.
     void beginWith(Anomaly first) {
         anomaly = Optional.of(first);
     }
@@ -48,7 +49,7 @@ public final class Breaches {
         return anomaly;
     }
 
-    /// In order of the trace.
+    /// The violations, in trace order.
     List<Violation> found() {
         found.addAll(whole.get());
         whole = List::of;
@@ -56,14 +57,14 @@ public final class Breaches {
         return found;
     }
 
-    /// What it means that there is none.
+    /// The result if there is no violation.
     Answer answer() {
         return answer;
     }
 
-    /// Why.
+    /// The explanation of that result.
     ///
-    /// @param usual what there is to say of most invariants
+    /// @param usual the default explanation
     String finding(String usual) {
         return finding == null ? usual : finding;
     }

@@ -8,12 +8,14 @@ import io.faultline.report.verdict.Harm;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/// How breaches of an invariant are found, and what they mean.
+/// The definition of how a built-in invariant is checked: the function that finds its violations,
+/// when it applies, and how severe a violation is. A *law* must hold in every run, or the model has
+/// a bug; a *promise* is a guarantee that the simulated system may violate.
 ///
-/// @param kind what there must be for it to be broken, if that is one kind
-/// @param harm what a breach does to users; nothing if it is a defect of the model
-/// @param isOfTruth whether it rests on no belief or decision of a controller
-/// @param isImplied whether every run is judged by it, not only those whose scenarios name it
+/// @param kind the kind of observation without which the invariant cannot be violated, if any
+/// @param harm the severity of a violation for users; empty for a law
+/// @param isOfTruth whether it depends only on the ground truth, not on a controller's view
+/// @param isImplied whether it is checked in every run, not only if the scenario names it
 record Guard(
         Watcher watcher,
         Optional<Class<?>> kind,
@@ -21,7 +23,7 @@ record Guard(
         boolean isOfTruth,
         boolean isImplied) {
 
-    /// Watches a run for breaches.
+    /// Subscribes to a trace replay and reports violations.
     @FunctionalInterface
     interface Watcher {
         void watch(Course course, Rules rules, Breaches breaches);
@@ -31,7 +33,7 @@ record Guard(
         return new Guard(watcher, Optional.empty(), Optional.empty(), false, true);
     }
 
-    /// A law that makes no difference between protocols.
+    /// A law that does not depend on the protocol's settings.
     static Guard law(BiConsumer<Course, Breaches> watcher) {
         return law((course, _, breaches) -> watcher.accept(course, breaches));
     }
@@ -40,7 +42,7 @@ record Guard(
         return new Guard(watcher, Optional.empty(), Optional.of(harm), false, true);
     }
 
-    /// A promise that makes no difference between protocols.
+    /// A promise that does not depend on the protocol's settings.
     static Guard promise(Harm harm, BiConsumer<Course, Breaches> watcher) {
         return promise(harm, (course, _, breaches) -> watcher.accept(course, breaches));
     }
@@ -66,7 +68,7 @@ record Guard(
                 });
     }
 
-    /// Where there is nothing of a kind, or of a part of the model, it cannot be broken.
+    /// Skips the check in runs without observations of the given kind.
     Guard of(Class<?> kind) {
         return new Guard(watcher, Optional.of(kind), harm, isOfTruth, isImplied);
     }

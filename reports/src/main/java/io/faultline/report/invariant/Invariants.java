@@ -24,8 +24,9 @@ import io.faultline.report.verdict.Harm;
 
 import java.util.Optional;
 
-/// The invariants of this program, in the order in which reports list them: first the laws, then
-/// the promises.
+/// The catalogue of Faultline's built-in invariants, each with its description and its check, in
+/// the order in which reports list them. First come the laws, whose violation is a bug in the
+/// model; then the promises, safety guarantees that a simulated system may violate.
 public enum Invariants implements Invariant {
     TIME_MONOTONE(
             "time never goes backwards, and no observation precedes its cause",

@@ -20,15 +20,17 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Watches members and peers that vote, lead, and go on without others.
+/// The built-in invariant checks on elections, membership views and split brain, such as Raft's
+/// Election Safety and Leader Completeness. Each method subscribes to a trace replay and reports
+/// violations to [Breaches].
 final class LeaderWatch {
 
     private LeaderWatch() {}
 
     private record Ballot(NodeId voter, long term) {}
 
-    /// A member votes for one candidate in a term, whatever happens to it, unless its disk is lost,
-    /// or does not have what it was not made to store before the vote was given.
+    /// A member votes for at most one candidate per term, unless it loses its disk or loses a vote
+    /// that it was not required to persist.
     static void oneVoteATerm(Course course, Breaches breaches) {
         var votes = new HashMap<Ballot, NodeId>();
         course.on(VoteGiven.class)
@@ -51,9 +53,9 @@ final class LeaderWatch {
         course.on(AnswersForgotten.class).then((_, it) -> forgets.accept(it.node()));
     }
 
-    /// In each term at most one member is elected: *Election Safety* of Raft (Ongaro and
-    /// Ousterhout, *In search of an understandable consensus algorithm*, USENIX ATC 2014). It rests
-    /// on votes that are not forgotten, so a member that loses its disk may break it.
+    /// At most one member is elected per term: Raft's *Election Safety* (Ongaro and Ousterhout, *In
+    /// search of an understandable consensus algorithm*, USENIX ATC 2014). It relies on durable
+    /// votes, so a member that loses its disk may violate it.
     static void oneLeaderATerm(Course course, Breaches breaches) {
         var leaders = new HashMap<Long, NodeId>();
         course.on(LeaderElected.class)
@@ -70,9 +72,9 @@ final class LeaderWatch {
                 });
     }
 
-    /// What a majority of the members has stored, a majority still has, so that each later leader
-    /// has it: *Leader Completeness* of Raft. It rests on disks that have stored what members said
-    /// to be stored. A member that is back has it again as soon as a leader has a majority.
+    /// Data that a majority has stored remains on a majority, so that every later leader has it:
+    /// Raft's *Leader Completeness*. It relies on acknowledged data being durable. A restarted
+    /// member counts as caught up once a leader commits another entry.
     static void noCommitForgotten(Course course, Breaches breaches) {
         var members = new HashSet<NodeId>();
         var forgetful = new HashMap<NodeId, Integer>(); // since the last entry was committed
@@ -104,8 +106,8 @@ final class LeaderWatch {
 
     private record Content(int members, List<?> left, List<?> joined) {}
 
-    /// Members with views of the same number agree on who is in them, so each knows the same
-    /// leader. It rests on the votes of a majority that says the same to all.
+    /// Views with the same number have the same members, so all members derive the same leader. It
+    /// relies on a majority whose votes are the same for every recipient.
     static void oneViewANumber(Course course, Breaches breaches) {
         var views = new HashMap<Long, Content>(); // looked up, never iterated
         course.on(ViewInstalled.class)
@@ -123,9 +125,9 @@ final class LeaderWatch {
                 });
     }
 
-    /// No two handlers who cannot talk to each other both act as the quorum, each having given up a
-    /// partition that the other has not. Judged at the end of each instant. Broken by quorums of
-    /// the partitions in view, and by those that are no majority.
+    /// No two handlers that cannot reach each other both act as the quorum, each having given up a
+    /// shard that the other has not. Checked at the end of each instant. Violated by quorums that
+    /// count only the shards in view, and by quorums smaller than a majority.
     static void noSplitBrain(Course course, Breaches breaches) {
         var handlers = course.handlers();
         var split = new HashSet<Pair>();
@@ -144,8 +146,8 @@ final class LeaderWatch {
         });
     }
 
-    /// No two peers go on without each other, each as one of the majority. Broken where half of all
-    /// is enough, and by peers that find out one after the other who is missing.
+    /// No two peers exclude each other, each as part of the majority. Violated if exactly half
+    /// counts as a majority, and by peers that discover missing peers one at a time.
     static void oneMajorityRules(Course course, Breaches breaches) {
         var separations = course.separations();
         course.on(PeersExcluded.class)
@@ -162,8 +164,8 @@ final class LeaderWatch {
                                                 it.peer())));
     }
 
-    /// What peers have done together stays done. Broken by splits after which two logs differ,
-    /// since a peer that adds an operation does not wait until others have it.
+    /// No peer discards a logged operation. Violated by network partitions after which two logs
+    /// differ, because a peer does not wait for others to replicate the operations that it adds.
     static void noOperationDiscarded(Course course, Breaches breaches) {
         course.on(OperationsDiscarded.class)
                 .then((entry, it) ->

@@ -17,26 +17,26 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// A run in which controllers may follow each other. What one has begun ends with its mandate,
-/// whether or not that was said, and its successor begins anew. Only beliefs go on. So what holds
-/// of decisions is checked mandate by mandate.
+/// Checks invariants over a trace, one leadership term (mandate) at a time. When a new controller
+/// takes over, its predecessor's work ends, whether or not the trace records that, and only the
+/// view of the shards carries over. Invariants about a controller's decisions are therefore checked
+/// per term; invariants about the ground truth are checked once over the whole run.
 public final class Mandates {
 
     private final Trace trace;
     // By the name of the invariant.
     private final Map<String, List<Watched>> watched = new HashMap<>();
 
-    /// @param begin from which entry on it is watched
+    /// @param begin the first entry of the term
     private record Watched(int begin, Breaches breaches) {}
 
     private Mandates(Trace trace) {
         this.trace = trace;
     }
 
-    /// Checks what holds in a run by some invariants. What is no belief or decision goes on from
-    /// one mandate to the next.
+    /// Checks invariants over a trace.
     ///
-    /// @param trace as one controller sees the run
+    /// @param trace from one controller's viewpoint
     public static Mandates check(
             Trace trace, Rules rules, Collection<? extends Invariant> invariants) {
         var course = new Course(trace);
@@ -45,7 +45,7 @@ public final class Mandates {
         return mandates;
     }
 
-    /// As [#check], in a run that is read afterwards.
+    /// Like [#check], but subscribes to a shared replay that the caller reads afterwards.
     public static Mandates watch(
             Course course, Rules rules, Collection<? extends Invariant> invariants) {
         var trace = course.trace();
@@ -75,7 +75,7 @@ public final class Mandates {
         invariant.watch(course, rules, its.breaches);
     }
 
-    /// Where mandates begin after others under which something was done.
+    /// The entries at which a term begins after a term in which the controller did any work.
     private static List<Integer> begins(Trace trace) {
         var begins = new ArrayList<Integer>();
         boolean hasWorked = false;
@@ -90,7 +90,7 @@ public final class Mandates {
         return begins;
     }
 
-    /// The run as the controller sees it.
+    /// The trace from the controller's viewpoint.
     public Trace trace() {
         return trace;
     }
@@ -100,7 +100,7 @@ public final class Mandates {
         return violations(invariant).isEmpty();
     }
 
-    /// The places where one of the invariants does not hold, in order of the trace.
+    /// The violations of one of the invariants, in trace order.
     List<Violation> violations(Invariant invariant) {
         var violations = new ArrayList<Violation>();
         for (var its : watched.getOrDefault(invariant.key(), List.of())) {
@@ -113,12 +113,12 @@ public final class Mandates {
         return violations;
     }
 
-    /// What was found of an invariant in the last mandate.
+    /// An invariant's result in the last term.
     Breaches breaches(Invariant invariant) {
         return watched.get(invariant.key()).getLast().breaches;
     }
 
-    /// The trace up to an entry, without what was done before another.
+    /// The trace up to `end`, with the controllers' work before `begin` hidden.
     private Trace between(int begin, int end) {
         var told = new Retelling();
         for (int i = 0; i < end; i++) {

@@ -33,19 +33,21 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 
-/// Watches who owns buckets, entities and keys, and what is lost of them.
+/// The built-in invariant checks on data ownership and data loss: one owner per bucket and epoch,
+/// no lost buckets or writes, no stale owners or reads, and atomic migrations. Each method
+/// subscribes to a trace replay and reports violations to [Breaches].
 final class OwnerWatch {
 
     private OwnerWatch() {}
 
     private record Epoch(int bucket, long number) {}
 
-    /// No two partitions take a bucket by the same decision, so of two that serve it, one can tell
-    /// that it is out of date.
+    /// No two shards take a bucket in the same epoch, so if two serve it, the epochs show which one
+    /// is stale.
     ///
     /// A wiped shard forgets that it has handed a bucket on. If a repeated commit then gives it
-    /// that bucket again, the bucket has two lines of owners, whose epochs may coincide. That is
-    /// for [#noStaleServing] to report.
+    /// that bucket again, the bucket has two lines of owners, whose epochs may coincide. That case
+    /// is left to [#noStaleServing].
     static void oneOwnerAnEpoch(Course course, Breaches breaches) {
         Map<Epoch, PartitionId> owners = new HashMap<>();
         course.on(BucketPlaced.class)
@@ -81,8 +83,8 @@ final class OwnerWatch {
                 });
     }
 
-    /// Some copy of each bucket is left. Broken where machines are lost together that have all of
-    /// them.
+    /// At least one copy of each bucket survives. Violated if all machines with a copy are lost
+    /// together.
     static void noBucketLost(Course course, Breaches breaches) {
         var buckets = course.buckets();
         course.on(BucketLost.class)
@@ -93,8 +95,7 @@ final class OwnerWatch {
                 });
     }
 
-    /// A partition that takes a bucket over has all that was written to it. Broken by replicas that
-    /// lag.
+    /// A shard that takes over a bucket has all writes to it. Violated by lagging replicas.
     static void noWriteLost(Course course, Breaches breaches) {
         var buckets = course.buckets();
         course.on(BucketTaken.class)
@@ -110,9 +111,9 @@ final class OwnerWatch {
                 });
     }
 
-    /// When a partition takes a bucket over, no other serves it any more, nor does one that was
-    /// paused or fenced do so when it goes on. Broken by owners that are cut off, or failed by
-    /// mistake, and are told later than others, or never.
+    /// Once a shard takes over a bucket, no other shard serves it, even after resuming from a pause
+    /// or from being fenced. Violated by owners that are cut off or wrongly declared failed, and
+    /// learn of the takeover late or never.
     static void noStaleServing(Course course, Breaches breaches) {
         var buckets = course.buckets();
         buckets.onChange((entry, bucket) -> {
@@ -157,8 +158,8 @@ final class OwnerWatch {
                         .formatted(partition, bucket, stale);
     }
 
-    /// A read returns what was confirmed before it began, or something newer. Broken where those
-    /// who answer need not have confirmed the last write.
+    /// A read returns the last write acknowledged before it began, or a newer one. Violated if read
+    /// and write quorums need not overlap.
     static void noStaleRead(Course course, Breaches breaches) {
         course.on(KeyRead.class)
                 .then((entry, read) -> {
@@ -177,8 +178,8 @@ final class OwnerWatch {
 
     private record Outcome(int bucket, Migration migration, PartitionId by, boolean committed) {}
 
-    /// All who take part in a migration come to the same outcome. Broken by owners that conclude
-    /// from silence that nothing has arrived, or that lose what they have written down.
+    /// All participants of a migration reach the same outcome. Violated by owners that treat
+    /// silence as an abort, or that lose their log.
     static void oneOutcomeAMigration(Course course, Breaches breaches) {
         var first = new HashMap<Migration, Outcome>();
         course.on(MigrationObserved.class)
@@ -223,9 +224,9 @@ final class OwnerWatch {
         return outcome.committed ? "committed" : "aborted";
     }
 
-    /// Entities are given only to partitions that are up in truth. One that is being recovered gets
-    /// its share before its node is started again, if that is down, and has to be up when it is
-    /// recovered. Broken where survivors fail unnoticed.
+    /// Entities are assigned only to shards that are actually up. A recovering shard may get its
+    /// entities before its node is restarted, but must be up when it is marked recovered. Violated
+    /// by undetected failures of surviving shards.
     static void liveOwners(Course course, Breaches breaches) {
         var truth = course.truth();
         var phases = new HashMap<PartitionId, RecoveryPhase>();

@@ -21,13 +21,14 @@ import java.util.HashSet;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
-/// Watches which recoveries are admitted, and get a permit.
+/// The built-in invariant checks on the admission of shard recoveries: the permits that limit their
+/// concurrency, and the quorum that they require. Each method subscribes to a trace replay and
+/// reports violations to [Breaches].
 final class PermitWatch {
 
     private PermitWatch() {}
 
-    /// A partition has at most one recovery at a time: one reservation, and one permit on the
-    /// strength of it.
+    /// A shard has at most one recovery at a time: one reservation, and one permit granted for it.
     static void oneRecoveryAtATime(Course course, Breaches breaches) {
         var waiting = new HashSet<PartitionId>();
         var holding = new HashSet<PartitionId>();
@@ -74,10 +75,9 @@ final class PermitWatch {
         course.on(LockReleased.class).then((_, released) -> holding.remove(released.partition()));
     }
 
-    /// Recoveries in progress are those that hold a permit and those that wait for one. Who is
-    /// admitted waits, then either gets a permit and gives it back, or gives up; only who waits
-    /// gives up, only who holds gives back, and only who does either is refused as recovering
-    /// already.
+    /// The recoveries in progress are those that hold a permit or wait for one. An admitted
+    /// recovery waits, then either gets a permit and releases it, or gives up. Only a waiter gives
+    /// up, only a holder releases, and only a waiter or holder is refused as already recovering.
     static void reservationsAccounted(Course course, Rules rules, Breaches breaches) {
         var waiting = new HashMap<PartitionId, SimTime>();
         var holding = new HashSet<PartitionId>();
@@ -146,8 +146,8 @@ final class PermitWatch {
                 });
     }
 
-    /// No recovery is admitted while the partitions that are taken to be active are no quorum. One
-    /// that was admitted before and waits for its permit may still get it.
+    /// No recovery is admitted while the shards considered active do not form a quorum. A recovery
+    /// that was admitted earlier and is waiting may still get its permit.
     static void noLockWithoutQuorum(Course course, Rules rules, Breaches breaches) {
         var belief = course.belief();
         course.on(LockReserved.class)
@@ -165,9 +165,9 @@ final class PermitWatch {
                 });
     }
 
-    /// A recovery begins only while as many partitions are up in truth as the quorum asks for.
-    /// Broken by failures that the coordinator has not noticed yet, and by recoveries that were
-    /// admitted while there was a quorum and get their turn when there is none.
+    /// A recovery begins only while a quorum of shards is actually up. Violated by failures that
+    /// the coordinator has not detected yet, and by recoveries that are admitted with a quorum but
+    /// get their permit after it is lost.
     static void quorumInTruth(Course course, Rules rules, Breaches breaches) {
         var truth = course.truth();
         course.on(LockGranted.class)

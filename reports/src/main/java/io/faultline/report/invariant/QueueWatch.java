@@ -19,16 +19,17 @@ import java.util.HashSet;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
-/// Watches the queue of recoveries that were put off.
+/// The built-in invariant checks on the queue of deferred shard recoveries: no duplicates, no lost
+/// entries and a bounded depth. Each method subscribes to a trace replay and reports violations to
+/// [Breaches].
 final class QueueWatch {
 
     private static final int DEPTH = 5;
 
     private QueueWatch() {}
 
-    /// No partition waits twice in the queue of recoveries that were put off. It leaves the queue
-    /// when the queue is drained, when its recovery is admitted by other ways, or when it becomes
-    /// healthy.
+    /// No shard is in the queue twice. A shard leaves the queue when the queue is drained, when its
+    /// recovery is admitted in another way, or when it becomes healthy.
     static void queueWithoutDuplicates(Course course, Breaches breaches) {
         var queue = new HashSet<PartitionId>();
         course.on(Queued.class)
@@ -50,11 +51,10 @@ final class QueueWatch {
                 });
     }
 
-    /// Nothing is lost from the queue of recoveries that were put off: who was queued is still
-    /// there, was drained, or became healthy without that, and that is what its depth says. Who is
-    /// drained asks for the lock at that instant, waits for a failover cooldown, or is queued
-    /// again. With `agreement: each-step` the request first needs a majority, which may never
-    /// answer, so no request is due at that instant.
+    /// The queue loses nothing: a queued shard is still queued, was drained or became healthy, and
+    /// the reported depth agrees. A drained shard requests the lock at that instant, waits for a
+    /// failover cooldown, or is queued again. With `agreement: each-step` the request first needs a
+    /// majority, which may never respond, so no request is due at that instant.
     static void queueConserved(Course course, Rules rules, Breaches breaches) {
         var queue = new TreeSet<PartitionId>();
         var drained = new TreeSet<PartitionId>();
@@ -108,8 +108,8 @@ final class QueueWatch {
                 });
     }
 
-    /// At most five recoveries are put off at a time, the depth at which Luciferase wants its
-    /// operators alerted. Broken where failures come faster than recoveries end.
+    /// At most five recoveries are deferred at a time, the depth at which Luciferase alerts its
+    /// operators. Violated if failures occur faster than recoveries finish.
     static void boundedQueue(Course course, Breaches breaches) {
         course.on(Queued.class)
                 .then((entry, it) -> {

@@ -11,12 +11,12 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
 
-/// What a client wants it gets, or gives up, once. Requests to a partition are numbered from 1, so
-/// one that never ends leaves a gap. It may have one as long as it may still be under way: until
-/// clients have lost patience for the last time.
+/// Checks the invariant that every client request ends exactly once, with a response or a failure.
+/// Requests to a shard are numbered from 1, so a request that never ends leaves a gap. A gap is a
+/// violation once it is older than the clients' total timeout over all retries.
 final class RequestsEndOnce {
 
-    /// The requests to a partition.
+    /// The requests to one shard.
     private static final class Requests {
         private final BitSet over = new BitSet();
         private final Map<Integer, Long> begun = new HashMap<>(); // looked up, never iterated
@@ -56,7 +56,7 @@ final class RequestsEndOnce {
         }
     }
 
-    /// The first that is not over began before the next one that is.
+    /// Reports an overdue gap. The first unfinished request began before the next finished one.
     private void missing(Trace.Entry entry, PartitionId partition, Requests requests) {
         int next = requests.over.nextSetBit(requests.first);
         if (next > 0 && isTooLong(entry.time().nanos() - requests.begun.get(next))) {

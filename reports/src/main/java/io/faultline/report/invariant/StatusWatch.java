@@ -23,14 +23,15 @@ import java.util.HashSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Watches what partitions are taken for.
+/// The built-in invariant checks on the status (healthy, suspected, failed) that a controller
+/// assigns to each shard: legal transitions, and no false or unnecessary failure declarations. Each
+/// method subscribes to a trace replay and reports violations to [Breaches].
 final class StatusWatch {
 
     private StatusWatch() {}
 
-    /// The status of a partition starts as HEALTHY and goes only from HEALTHY to SUSPECTED, from
-    /// SUSPECTED to FAILED or back, and from FAILED to HEALTHY; each change starts where the last
-    /// one ended.
+    /// A shard's status starts as HEALTHY and goes only from HEALTHY to SUSPECTED, from SUSPECTED
+    /// to FAILED or back, and from FAILED to HEALTHY; each change starts where the last one ended.
     static void legalStatusTransitions(Course course, Breaches breaches) {
         var status = new HashMap<PartitionId, PartitionStatus>();
         course.on(StatusChanged.class)
@@ -64,11 +65,11 @@ final class StatusWatch {
         };
     }
 
-    /// A failed partition becomes healthy only at the instant at which a recovery is complete or an
-    /// operator says so, and because it was heard from only where the protocol says so. Where
-    /// standbys have taken its place, that may be long after the recovery. Another controller that
-    /// takes over may begin anew with it. What a recovery has completed it heals once; that the
-    /// partition failed is older word than that, even if it comes in at the very instant.
+    /// A failed shard becomes healthy only at the instant at which a recovery completes, by an
+    /// operator's action, or by a heartbeat if the protocol allows that. If standbys have replaced
+    /// the shard, it may become healthy long after the recovery. A controller that takes over may
+    /// reset the status. A completed recovery heals the shard once; a failure report at the same
+    /// instant counts as older than the completion.
     static void failedLeavesByRecovery(Course course, Rules rules, Breaches breaches) {
         var completed = new HashMap<PartitionId, SimTime>();
         course.on(PhaseEntered.class)
@@ -110,9 +111,9 @@ final class StatusWatch {
         };
     }
 
-    /// At the instant at which a recovery is complete, its partition is taken to be healthy and its
-    /// node is up, unless it is enough that standbys serve in its place. That the recovery was
-    /// validated before, [PhasesInOrder] sees to.
+    /// At the instant at which a recovery completes, its shard is considered healthy and its node
+    /// is up, unless standbys may serve instead. `phases-in-order` checks that the recovery was
+    /// validated first.
     static void completeMeansHealthy(Course course, Rules rules, Breaches breaches) {
         if (rules.standbysSuffice()) {
             return;
@@ -173,9 +174,8 @@ final class StatusWatch {
                 });
     }
 
-    /// A partition is declared failed only if it is out of reach in truth, or if the script of the
-    /// scenario plays that it is. Broken by detectors that are less patient than the network is
-    /// slow.
+    /// A shard is declared failed only if it is actually unreachable, or if the scenario's script
+    /// imitates that. Violated by detector timeouts shorter than the network's delays.
     static void noFalseFailure(Course course, Breaches breaches) {
         var truth = course.truth();
         course.on(StatusChanged.class)
@@ -189,12 +189,11 @@ final class StatusWatch {
                 });
     }
 
-    /// A partition that is declared failed does not come back by itself before its recovery has
-    /// helped, as [Comebacks] defines it. Broken by detectors that are less patient than stalls are
-    /// long.
+    /// A shard that is declared failed does not come back by itself before its recovery has helped,
+    /// as [Comebacks] defines it. Violated by detector timeouts shorter than a stall.
     ///
-    /// How long a stall should be waited for is for the scenario to say, so only one that names
-    /// this promise is judged by it.
+    /// How long to wait for a stall is the scenario's choice, so this invariant is checked only if
+    /// the scenario names it.
     static void noUnnecessaryFailure(Course course, Breaches breaches) {
         course.comebacks()
                 .onUnnecessary((back, declared) ->
@@ -206,9 +205,9 @@ final class StatusWatch {
                                 Quantity.time(back.time().since(declared.time()).toNanos())));
     }
 
-    /// A partition is left to an operator for want of a quorum only if there is none in truth.
-    /// Broken where partitions are counted as lost that are not: those that are merely suspected,
-    /// or that were never restored by the protocol although they are up.
+    /// A shard is escalated to an operator for lack of a quorum only if there actually is none.
+    /// Violated by counting live shards as lost: merely suspected ones, or ones that are up but
+    /// that the protocol never restored.
     static void noPrematureEscalation(Course course, Rules rules, Breaches breaches) {
         var truth = course.truth();
         course.on(Escalated.class)

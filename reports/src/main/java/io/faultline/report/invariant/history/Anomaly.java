@@ -6,7 +6,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A response that a correct service cannot give.
+/// A consistency violation that a checker found in a client history: a response that a correct
+/// service cannot give, together with the operations that contradict it.
 ///
 /// @param entry the index of the response in the trace
 /// @param sentence names the operations involved

@@ -13,8 +13,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Checks the sets whose items get their ids from the service. A write without a response has no
-/// known id, so the items that no response names can only be counted.
+/// Checks client histories of sets whose item ids are assigned by the service, for reused ids and
+/// duplicated items. A write without a response has no known id, so the stored items that no
+/// response names can only be counted against the unanswered writes.
 final class AssignedIds {
 
     private static final int NAMED = 3;

@@ -8,7 +8,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// One operation of a client, from its invocation to its response.
+/// One operation in a client history, from its invocation to its response, as the consistency
+/// checkers see it.
 ///
 /// @param client the program or actor that made the call
 /// @param id the number that the client gave it

@@ -11,7 +11,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// A printed line that mentions a call, such as `call 7: write x 3` or `call 7 returned`.
+/// A parsed line of a client program's output that reports an invocation or a response, such as
+/// `call 7: write x 3` or `call 7 returned`. Client histories are built from these lines.
 ///
 /// @param style the word before `call` without its digits, which tells a client's call lines from
 ///   the log lines of its libraries; empty at the start of a line

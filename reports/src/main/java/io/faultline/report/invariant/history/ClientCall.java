@@ -6,7 +6,8 @@ import io.faultline.model.history.Operation;
 import java.util.List;
 import java.util.Optional;
 
-/// An operation as its client reported it, for display.
+/// The public view of one operation in a client history, as its client reported it: arguments,
+/// result and status (answered, refused or no response). Used by reports and metrics.
 public final class ClientCall {
 
     private static final int QUOTED = 60;

@@ -29,8 +29,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The calls of a run's clients. It is built once for each run, and every check, metric and witness
-/// reads it.
+/// The Jepsen-style history of a run: all operations that its clients invoked, with their
+/// responses, extracted from the trace and split into one [History] per object. It is built once
+/// per run and shared by all consistency checks, metrics and reports.
 public final class ClientHistory {
 
     private static final Comparator<Call> BY_BEGIN = Comparator.comparingInt(Call::begin);

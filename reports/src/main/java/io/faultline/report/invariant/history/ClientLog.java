@@ -26,7 +26,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// Pairs the invocations of one program or actor with their responses.
+/// Builds one client's part of the [ClientHistory]: pairs the invocations that a program or actor
+/// reported with their responses, by call number, and collects the lines that cannot be parsed.
 final class ClientLog {
 
     private static final String NO_CALL =

@@ -11,7 +11,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/// A set, or a queue as a multiset.
+/// The sequential specification of a set, or of a queue as a multiset, for the linearizability
+/// checker.
 ///
 /// The possible states differ in few items, however large the collection is. So the model keeps one
 /// count per item, the *base*, and a state is its difference from the base.

@@ -5,13 +5,14 @@ import io.faultline.report.text.Quantity;
 import java.util.List;
 import java.util.Optional;
 
-/// Decides whether clients read enough of what they wrote for a check to mean something.
+/// Decides whether clients read back enough of what they wrote for a consistency check to be
+/// conclusive.
 ///
 /// A workload with random keys always leaves a few of them unread. So a check requires answered
 /// reads of most objects of each type, and reports how many were left out.
 ///
 /// @param written the objects with an acknowledged write
-/// @param unread those of them without an answered read
+/// @param unread the written objects without an answered read
 record Coverage(List<History> written, List<History> unread) {
 
     /// Why the check is vacuous, if it is.

@@ -12,8 +12,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Checks that items are neither lost nor duplicated. Unlike [Durability], it takes a loss only
-/// from the last read of each server, so a replica may lag before.
+/// Checks at-least-once, at-most-once and exactly-once delivery in a client history: that written
+/// items are neither lost nor duplicated. Unlike [Durability], it looks for losses only in each
+/// server's last read, so a replica may lag until then.
 final class Delivery {
 
     private final ClientHistory log;

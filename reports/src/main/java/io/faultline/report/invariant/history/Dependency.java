@@ -1,7 +1,8 @@
 package io.faultline.report.invariant.history;
 
-/// One transaction must precede another. Each end is the position of a transaction, or a junction
-/// of a [Digraph], whose number follows those of the transactions.
+/// An edge of the transaction dependency graph (ww, wr, rw or real time): one transaction must
+/// precede another. Each end is the position of a transaction, or a junction of a [Digraph], which
+/// is numbered after the transactions.
 ///
 /// @param key the list that shows it; empty for real time
 /// @param item the append that shows it; empty for real time, and on the way into a junction

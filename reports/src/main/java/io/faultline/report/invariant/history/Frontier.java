@@ -7,7 +7,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// A set of configurations in which none dominates another.
+/// The linearizability checker's set of candidate search states ([Configuration]) at one response.
+/// It is kept as an antichain: a configuration is dropped if another can continue in every way that
+/// it can.
 final class Frontier<S> {
 
     /// Only configurations that agree on all of this are compared.

@@ -5,7 +5,8 @@ import io.faultline.model.history.Operation;
 import java.util.List;
 import java.util.Optional;
 
-/// The calls on one object that took effect or may have, in order of invocation.
+/// The client history of one object, such as a register, lock, set or queue: the calls that took
+/// effect or may have, in order of invocation. It is the input of the consistency checkers.
 record History(String object, Type type, List<Call> calls) {
 
     enum Type {

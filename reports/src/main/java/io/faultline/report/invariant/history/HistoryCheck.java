@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// The checks of client histories. Each is named like the guarantee that it decides.
+/// The consistency checks that can be applied to a run's client history, such as linearizability or
+/// snapshot isolation. Each constant is named after the guarantee that it checks.
 public enum HistoryCheck {
     NO_ACKNOWLEDGED_WRITE_LOST(Durability::check),
     LINEARIZABLE(Linearizability::check),

@@ -13,7 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// Counts the items of a set or a queue, to find those that a read lacks or has too often.
+/// Finds lost and duplicated items in the client history of a set or queue, by counting each item's
+/// writes and removals and comparing them with what each read returned.
 final class Inventory {
 
     /// Acknowledged writes that a read lacks.

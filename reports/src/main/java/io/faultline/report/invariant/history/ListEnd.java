@@ -7,9 +7,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The committed appends to a list that no read shows. They follow, in an unknown order, the last
-/// append that was read and every reader of that append. Readers reach them through a junction, so
-/// the number of dependencies is the sum of readers and writers rather than their product.
+/// The unobserved tail of one list in the list-append transaction checker ([ListAppend]): the
+/// committed appends that no read shows. They follow, in an unknown order, the last append that was
+/// read and every reader of that append. Readers reach them through a junction node, so the number
+/// of dependencies is the sum of readers and writers rather than their product.
 final class ListEnd {
 
     private static final int NONE = -1;

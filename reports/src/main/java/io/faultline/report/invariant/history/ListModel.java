@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-/// A list with `read`, `write` and `append`. It is empty at first.
+/// The sequential specification of an initially empty list with `read`, `write` and `append`, for
+/// the linearizability checker.
 ///
 /// A state is a node in the trie of all lists that were read. Lists that are no prefix of a later
 /// read are indistinguishable, so the order of appends that nobody sees is never explored.

@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
-/// A lock that is not reentrant. Its state is its holder; a release by another client does nothing.
+/// The sequential specification of a non-reentrant lock, for the linearizability checker. The state
+/// is the holder; a release by another client does nothing.
 final class LockModel implements Model<String> {
 
     private static final String FREE = "";

@@ -6,7 +6,8 @@ import io.faultline.report.text.Quantity;
 import java.util.Comparator;
 import java.util.List;
 
-/// Finds the losses of `at-least-once` among the lists of databases.
+/// Finds lost writes in a history of list-append transactions: committed appends that the last read
+/// of their list lacks, which violate `at-least-once`.
 final class LostAppends {
 
     private LostAppends() {}

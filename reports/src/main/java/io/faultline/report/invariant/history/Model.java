@@ -3,7 +3,8 @@ package io.faultline.report.invariant.history;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/// The sequential specification of one object, and the steps that are worth trying on it. An
+/// The sequential specification of one object (register, lock, list, set) for the linearizability
+/// checker. It also prunes the search by proposing only the steps that are worth trying. An
 /// instance serves one [Sweep].
 ///
 /// @param <S> the state of the object, an immutable value
@@ -28,7 +29,7 @@ interface Model<S> {
     interface Position<S> {
         S state();
 
-        /// The call that is returning, and so cannot be put off.
+        /// The call that is returning, and so cannot be deferred.
         Pending due();
 
         /// The argument of an earlier [#pursue] that is still owed; null if there is none.

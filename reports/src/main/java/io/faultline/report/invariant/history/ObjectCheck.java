@@ -8,8 +8,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// Decides whether the history of one object is linearizable: by counting where that suffices, and
-/// otherwise by ever wider [sweeps][Sweep].
+/// Decides whether the client history of one object is linearizable. It tries the fast checks first
+/// ([Zones] for registers, [Inventory] for collections), and then [searches][Sweep] with a growing
+/// number of states until it has an answer or its step budget is spent.
 final class ObjectCheck {
 
     private static final int FIRST_WIDTH = 16;

@@ -13,9 +13,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Checks that an item is listed before every item of its key whose write began after its own was
-/// acknowledged. The key of an item is the part before its last dash. Only the first copy of an
-/// item counts, so redelivery is allowed.
+/// Checks per-key ordering in a client history, as a message log guarantees it: if one item was
+/// acknowledged before another of the same key was written, reads must list them in that order. The
+/// key of an item is the part before its last dash. Only the first copy of an item counts, so
+/// redelivery is allowed.
 final class OrderPerKey {
 
     private final List<Anomaly> anomalies = new ArrayList<>();

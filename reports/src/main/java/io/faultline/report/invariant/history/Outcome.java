@@ -4,7 +4,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// The result of checking the histories of a run.
+/// The result of one consistency check of a run's client history: the anomalies found, or whether
+/// their absence is conclusive.
 ///
 /// @param anomalies in trace order
 /// @param isConclusive whether the absence of anomalies proves the property

@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-/// A register with `read`, `write` and `swap`. It is empty at first.
+/// The sequential specification of an initially empty register with `read`, `write` and `swap`
+/// (compare-and-set), for the linearizability checker.
 final class RegisterModel implements Model<String> {
 
     /// Stands for every value that no later call reads or expects.

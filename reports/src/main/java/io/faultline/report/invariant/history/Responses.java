@@ -11,8 +11,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// Brings the responses to the calls on one object into one form. What was written to the object
-/// decides whether `null`, brackets, commas and spaces are syntax or part of a value.
+/// Normalises the textual responses that clients printed for the calls on one object, before the
+/// history is checked. The values written to the object decide whether `null`, brackets, commas and
+/// spaces are syntax or part of a value.
 final class Responses {
 
     private static final Pattern SPACE = Pattern.compile("\\s+");

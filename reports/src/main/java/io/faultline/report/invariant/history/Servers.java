@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/// Tells the servers of a run from its clients. A server's log may contain lines that look like
-/// calls, but they are no part of the client history.
+/// Classifies the hosts of a run as servers or clients when the client history is extracted. A
+/// server's log may contain lines that look like calls, but they are not part of the history.
 ///
 /// @param named the hosts that the scenario declares to be servers
 /// @param hasDeclaredClients whether the scenario declares its clients, so that every program that

@@ -11,7 +11,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// A call such as `transaction db append x 1, read y`, taken apart.
+/// A list-append transaction of a client history, such as `transaction db append x 1, read y`,
+/// parsed into its appends and reads for the isolation checker.
 ///
 /// @param steps without the reads if the call has no response
 record Transaction(Call call, List<Step> steps) {

@@ -5,7 +5,8 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// A line that belongs to a history but was not understood. It makes a check inconclusive.
+/// A line of client output that appears to report a call or a response but could not be parsed. The
+/// history is then incomplete, which makes a consistency check inconclusive.
 ///
 /// @param entry its index in the trace
 /// @param problem completes a sentence about the line, with the remedy

@@ -8,7 +8,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/// Chooses the calls to name when a [Sweep] finds no place for a call.
+/// Explains a linearizability violation: when a [Sweep] cannot linearize a call, this class picks
+/// the few earlier calls that best show the contradiction and builds the [Anomaly].
 final class Witness {
 
     private static final int NAMED = 4;
