@@ -19,10 +19,10 @@ import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Writes what an installed Faultline has besides its jars: the manual page, the completion of
-/// shells, and the licences and notices of all libraries.
+/// A build step that generates the distribution's files other than jars: the man page, shell
+/// completion, an example scenario, and the licences and notices of all libraries.
 ///
-/// Run by the build, with the class path of the command line. It fails if a library has no licence.
+/// It runs with the CLI's class path, and fails if a library has no licence.
 class Extras {
 
     private static final Pattern LICENCE =
@@ -61,7 +61,7 @@ class Extras {
         }
     }
 
-    /// A scenario with comments, as the command line writes it for a user's own system.
+    /// Writes a commented example scenario with `faultline init`.
     private static void writeExample(Path file) throws IOException {
         var said = new StringWriter();
         var out = new PrintWriter(said, true);
@@ -77,7 +77,7 @@ class Extras {
         if (code != 0) {
             throw new IOException("there is no example: " + said);
         }
-        // The archive is the same wherever it is built.
+        // Remove the build path, so that the archive is reproducible.
         Files.writeString(
                 file,
                 Files.readString(file).replace(file.toString(), file.getFileName().toString()));
@@ -93,7 +93,7 @@ class Extras {
         }
     }
 
-    /// A page for `man`: the help of all commands, as the command line prints it.
+    /// Generates the man page from the `--help` text of all commands.
     private static String manual() throws IOException {
         return ".TH FAULTLINE 1\n.SH NAME\n"
                 + "faultline \\- replays failures of partitioned distributed systems\n"
@@ -114,7 +114,7 @@ class Extras {
         return ".SH " + name + "\n" + verbatim(help);
     }
 
-    /// The variables that the start script describes in its first lines.
+    /// Extracts the environment variables that the launcher script documents in its header.
     private static String variables() throws IOException {
         try (var lines = Files.lines(Path.of("../../faultline"))) {
             return lines.filter(line -> line.startsWith("#   FAULTLINE_"))
@@ -128,9 +128,9 @@ class Extras {
         return ".nf\n" + escaped.replaceAll("(?m)^([.'])", "\\\\&$1").stripTrailing() + "\n.fi\n";
     }
 
-    /// Copies the licences in a jar.
+    /// Copies the licence files out of a jar.
     ///
-    /// @return whether it needs no others
+    /// @return whether the jar has any, or is one of Faultline's own
     private static boolean copyLicences(String jar, Path folder) throws IOException {
         try (var file = new JarFile(jar)) {
             var found = false;

@@ -4,14 +4,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 
-/// Packs an installed Faultline together with the parts of this JDK that it needs, and with the
-/// classes that a run loads, stored as this JVM has them in memory. It runs on systems of this kind
-/// without a JDK, and its first run is as fast as all others.
+/// A build step that creates a self-contained, platform-specific archive: Faultline, a Java runtime
+/// trimmed with `jlink`, and a pre-built AOT cache. It needs no installed JDK, and its first run is
+/// as fast as later ones.
 ///
-/// Run by the build: `WithRuntime.java ARCHIVE.tar.gz FOLDER`.
+/// Usage: `WithRuntime.java ARCHIVE.tar.gz DIRECTORY`.
 class WithRuntime {
 
-    /// Programs may need all that Java has, and some of what this JDK adds.
+    /// Programs under test may need all of Java SE and some JDK-specific modules.
     private static final String MODULES =
             "java.se,jdk.compiler,jdk.httpserver,jdk.jdwp.agent,jdk.management,jdk.net,jdk.security.auth,jdk.unsupported,jdk.zipfs";
 
@@ -32,10 +32,10 @@ class WithRuntime {
                 "--no-header-files",
                 "--no-man-pages",
                 "--output=" + installed.resolve("runtime"));
-        // The variable has words, so the path in it must have no space. StartCache has the reason
-        // for the level, and says what is rehearsed. The file only has the script choose the
-        // options
-        // for files: with those for the catalogue, the JVM would not store what it has compiled.
+        // The variable is split at spaces, so the path in it must have none. StartCache explains
+        // the tier and performs the training run. The file argument only makes the script choose
+        // its JVM options for files; with those for bundled scenarios, the JVM would not record
+        // the compiled methods.
         run(
                 installed,
                 "env",

@@ -9,8 +9,9 @@ import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
 
-/// Writes the timeline of a run of programs. It is complete without JavaScript; `program.js` adds
-/// zooming and the link to the log.
+/// Renders the timeline in the HTML report of a run of real programs, with lanes for hosts, clients
+/// and connections. It is complete without JavaScript; `program.js` adds zooming and the link to
+/// the log.
 final class TimelineHtml {
 
     private static final int HOST_BYTES = 350_000;

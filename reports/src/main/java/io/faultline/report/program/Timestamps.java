@@ -5,7 +5,7 @@ import io.faultline.report.text.Quantity;
 
 import java.math.BigDecimal;
 
-/// Formats virtual times for the witness, the timeline and the log.
+/// Formats virtual times and intervals for the evidence, timeline and log of a run's report.
 final class Timestamps {
 
     private Timestamps() {}

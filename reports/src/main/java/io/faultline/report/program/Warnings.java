@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Summarises the warnings and errors in a period. Lines of one host with the same [LogTemplate]
-/// count as one. Errors are kept first, then a few warnings that an accused host printed only once,
-/// then the warnings that are closest to the focus.
+/// Selects the warnings and errors to show from the programs' logs around a violation. Lines of one
+/// host with the same [LogTemplate] are grouped. Errors are kept first, then a few one-off warnings
+/// of the hosts that the violation names, then the warnings closest in time to the focus.
 final class Warnings {
 
     private static final int SHOWN = 15;

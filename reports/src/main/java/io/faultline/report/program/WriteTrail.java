@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Follows the writes of an anomaly through the system: each attempt of their requests, and the
-/// transactions that mention their ids.
+/// Traces the writes involved in a consistency anomaly, for the failure report: each attempt of the
+/// client's request, and the SQL transactions that mention the written ids.
 final class WriteTrail {
 
     static final String TITLE = "Requests and transactions";

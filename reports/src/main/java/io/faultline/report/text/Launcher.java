@@ -3,24 +3,24 @@ package io.faultline.report.text;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/// The command `./faultline`, as it is written in a folder other than its own.
+/// Rewrites suggested `./faultline …` commands so that they work from a given directory, using a
+/// relative path to the launcher script or its name on the `PATH`.
 ///
-/// What is stored of a run names it as `./faultline`, wherever the run was started, so that equal
-/// runs make equal files.
+/// Stored results always say `./faultline`, wherever the run was started, so that identical runs
+/// produce identical files.
 public final class Launcher {
 
-    /// The system property that says in which folder it is; it is taken to be in the working folder
-    /// if that is not set.
+    /// The system property with the launcher's directory; default: the working directory.
     public static final String HOME = "faultline.home";
 
-    /// The system property that says by which name a shell finds it in every folder, if it does.
+    /// The system property with the launcher's name on the `PATH`, if it is there.
     public static final String COMMAND = "faultline.command";
 
     private static final String AT_HOME = "./faultline";
 
     private Launcher() {}
 
-    /// A command that begins with `./faultline`, as it works in a folder.
+    /// Rewrites a command that begins with `./faultline` to work from a directory.
     public static String in(Path folder, String command) throws IOException {
         var home = System.getProperty(HOME);
         if (home == null || !command.startsWith(AT_HOME + " ")) {
@@ -35,14 +35,14 @@ public final class Launcher {
                 + command.substring(AT_HOME.length());
     }
 
-    /// A text whose lines `reproduce: ./faultline …` work in a folder.
+    /// Rewrites the `reproduce: ./faultline …` lines of a text to work from a directory.
     public static String reproducing(Path folder, String text) throws IOException {
         var reproduce = "reproduce: ";
         var command = AT_HOME + " ";
         return text.replace(reproduce + command, reproduce + in(folder, command));
     }
 
-    /// The way from one folder to another, which is empty if they are the same.
+    /// Returns the path from one directory to another, which is empty if they are the same.
     public static Path way(Path from, Path to) throws IOException {
         var start = from.toRealPath();
         var end = to.toRealPath();

@@ -5,16 +5,17 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Names of many things in few words: `n0–n3 n7 db`.
+/// Abbreviates a list of names by collapsing consecutively numbered ones into ranges, as in
+/// `n0–n3 n7 db`.
 public final class NameRanges {
 
     private static final Pattern NUMBERED = Pattern.compile("(.*?)(0|[1-9]\\d{0,8})");
 
     private NameRanges() {}
 
-    /// Three or more names that count up are one range.
+    /// Collapses each sequence of three or more consecutive names.
     ///
-    /// @param most how many names and ranges there are at most; `…` stands for the others
+    /// @param most the maximum number of names and ranges; `…` replaces the rest
     public static String of(List<String> names, int most) {
         var ranges = new ArrayList<String>();
         int first = 0;

@@ -2,7 +2,8 @@ package io.faultline.report.text;
 
 import java.util.regex.Pattern;
 
-/// Makes text from a program safe to show in a terminal.
+/// Sanitizes untrusted text, such as program output, for display in a terminal: strips ANSI colours
+/// and escapes control characters.
 public final class Printable {
 
     /// Select Graphic Rendition (ECMA-48, 8.3.117): the colours of a log line.

@@ -4,14 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// The words of a command, as a POSIX shell reads them.
+/// Quotes, joins and splits command-line arguments by the rules of a POSIX shell.
 public final class ShellWords {
 
     private static final String PLAIN = "[A-Za-z0-9_./=:,%+-]+";
 
     private ShellWords() {}
 
-    /// A word that a shell reads back as it is, whatever is in it.
+    /// Quotes an argument if necessary, so that a shell reads it back unchanged.
     public static String quoted(String word) {
         return word.matches(PLAIN) ? word : "'" + word.replace("'", "'\\''") + "'";
     }
@@ -21,7 +21,7 @@ public final class ShellWords {
         return words.stream().map(ShellWords::quoted).collect(Collectors.joining(" "));
     }
 
-    /// The words of a command that is made of such.
+    /// Splits a command that [#joined] produced. Handles single quotes and backslashes only.
     public static List<String> of(String command) {
         var words = new ArrayList<String>();
         var word = new StringBuilder();

@@ -12,15 +12,14 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// An assertion in the code of a program.
-///
-/// @param message what it says, by which it is known
+/// An Antithesis SDK assertion in the code of a program under test, identified by its type and
+/// message. Also parses the JSON lines that the SDK emits when an assertion is evaluated.
 public record Assertion(Demand demand, String message) {
 
-    /// That of programs which say that all is ready for faults.
+    /// Represents the SDK's `setup_complete` signal, which means that faults may begin.
     public static final Assertion SETUP = new Assertion(Demand.REACHABLE, "setup complete");
 
-    /// With which each line begins that the SDK writes.
+    /// The prefix of every line that the SDK writes.
     private static final String BEGIN = "{\"antithesis_";
 
     private static final String ASSERTION = "antithesis_assert";
@@ -43,10 +42,10 @@ public record Assertion(Demand demand, String message) {
         return line.startsWith(BEGIN);
     }
 
-    /// Reads a line that the [Antithesis SDK](https://antithesis.com/docs/using_antithesis/sdk/)
+    /// Parses a line that the [Antithesis SDK](https://antithesis.com/docs/using_antithesis/sdk/)
     /// writes for an assertion, or when setup is complete.
     ///
-    /// @return nothing if it is another line
+    /// @return empty for any other line
     public static Optional<Reached> in(String line) {
         if (!isOne(line)) {
             return Optional.empty();
@@ -67,7 +66,7 @@ public record Assertion(Demand demand, String message) {
         }
     }
 
-    /// The values of an object that are no objects.
+    /// Reads the scalar fields of a JSON object.
     private static Map<String, String> values(JsonParser json) {
         var values = new HashMap<String, String>();
         while (json.nextToken() == JsonToken.PROPERTY_NAME) {

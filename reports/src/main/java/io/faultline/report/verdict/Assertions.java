@@ -14,9 +14,11 @@ import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Judges a run by the assertions in the code of its programs.
+/// Checks a run against the Antithesis SDK assertions in its programs, using the SDK's output in
+/// the trace. A failed assertion is a violation; one that must be reached but was not is
+/// inconclusive.
 ///
-/// @param known those that are in the code, whether they are reached or not
+/// @param known the assertions found in the code, whether or not they are reached
 /// @param unnamed the calls in the code whose message is computed at run time
 public record Assertions(List<Assertion> known, List<Unnamed> unnamed) {
 
@@ -40,7 +42,7 @@ public record Assertions(List<Assertion> known, List<Unnamed> unnamed) {
         }
     }
 
-    /// When an assertion was reached.
+    /// The first true and the first false evaluation of an assertion.
     private static final class Record {
         private Trace.Entry held;
         private Trace.Entry failed;
@@ -58,8 +60,7 @@ public record Assertions(List<Assertion> known, List<Unnamed> unnamed) {
         }
     }
 
-    /// What became of those that do not hold, one by one, and of the others together; nothing if
-    /// there are none.
+    /// Returns one result per assertion that did not hold, and one for all those that held.
     public List<Judgement> judge(Trace trace) {
         var records = records(trace);
         var judgements = new ArrayList<Judgement>();
@@ -87,8 +88,8 @@ public record Assertions(List<Assertion> known, List<Unnamed> unnamed) {
         return judgements;
     }
 
-    /// For each assertion that some run of a search must satisfy, by the name of its judgement,
-    /// whether this run did.
+    /// Returns, by check name, whether this run satisfied each assertion that at least one run of a
+    /// search must satisfy.
     public SortedMap<String, Boolean> coverage(Trace trace) {
         var records = records(trace);
         var coverage = new TreeMap<String, Boolean>();

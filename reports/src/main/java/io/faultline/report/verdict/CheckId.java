@@ -2,9 +2,10 @@ package io.faultline.report.verdict;
 
 import io.faultline.report.text.Printable;
 
-/// Identifies a check across runs.
+/// The stable identifier of one check in a run's verdict, such as an invariant or a threshold, by
+/// which results are matched across runs.
 ///
-/// @param key tells checks of one kind apart; empty if there is only one
+/// @param key distinguishes checks of the same kind; empty if there is only one
 public record CheckId(CheckKind kind, String key) {
 
     /// The name in summaries and stored results, such as `never quorum-lost`.

@@ -1,6 +1,7 @@
 package io.faultline.report.verdict;
 
-/// What a check is about, and how its name is formed from its key. Results store these names.
+/// The kinds of checks that make up a run's verdict, each with the template that forms a check's
+/// display name from its key. Result files store these names.
 public enum CheckKind {
 
     /// An invariant or guarantee holds. The key names it, as for the next five kinds.
@@ -36,7 +37,7 @@ public enum CheckKind {
     SIMULATED_THREADS("all threads are part of the run"),
     COMPLETION("the run was completed"),
 
-    /// A signature takes the name that sorts first, which must be this one.
+    /// A failure signature uses the name that sorts first, which must be this one.
     MEMORY("a run fits into memory"),
     STARTUP("programs run until the first fault"),
 

@@ -3,17 +3,18 @@ package io.faultline.report.verdict;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What an assertion asks for.
+/// The assertion types of the Antithesis SDK. Each specifies whether the assertion must be reached
+/// and whether its condition must be true every time.
 public enum Demand {
-    /// Its condition holds whenever it is reached, and it is.
+    /// Must be reached, and its condition must be true every time.
     ALWAYS("always"),
-    /// Its condition holds whenever it is reached, if it is.
+    /// Its condition must be true every time, but it need not be reached.
     ALWAYS_OR_UNREACHABLE("always"),
-    /// Its condition holds at least once.
+    /// Its condition must be true at least once.
     SOMETIMES("sometimes"),
-    /// It is reached.
+    /// Must be reached.
     REACHABLE("reachable"),
-    /// It is not reached.
+    /// Must not be reached.
     UNREACHABLE("unreachable");
 
     private final String word;
@@ -22,24 +23,23 @@ public enum Demand {
         this.word = word;
     }
 
-    /// The demand of a name as the Antithesis SDK has it, such as `AlwaysOrUnreachable`.
+    /// Looks up a type by its name in the SDK, such as `AlwaysOrUnreachable`.
     static Optional<Demand> named(String name) {
         return Stream.of(values())
                 .filter(demand -> demand.name().replace("_", "").equalsIgnoreCase(name))
                 .findFirst();
     }
 
-    /// Whether a run in which it is never reached has not tested it.
+    /// Whether a run that never reaches the assertion is inconclusive.
     boolean mustBeReached() {
         return this != ALWAYS_OR_UNREACHABLE && this != UNREACHABLE;
     }
 
-    /// Whether one condition that does not hold breaks it.
+    /// Whether a single false evaluation is a violation.
     boolean holdsEachTime() {
         return this != SOMETIMES;
     }
 
-    /// As one says it.
     @Override
     public String toString() {
         return word;

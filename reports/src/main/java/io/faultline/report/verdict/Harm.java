@@ -1,13 +1,13 @@
 package io.faultline.report.verdict;
 
-/// What trouble does to those who use the system, the worst first.
+/// The severity of a problem found in a run, by its impact on the system's users, worst first.
 public enum Harm {
-    /// Data is lost, or wrong.
+    /// Data is lost or incorrect.
     DATA,
-    /// The run ends with it, and does not look as if it were over soon.
+    /// The problem persists at the end of the run and shows no sign of ending.
     FOR_GOOD,
-    /// Some were not served for a while.
+    /// Some clients were temporarily not served.
     SERVICE,
-    /// Nothing yet, but it may come to one of the others.
+    /// No impact yet, but it may lead to one of the others.
     RISK
 }

@@ -2,14 +2,14 @@ package io.faultline.report.verdict;
 
 import io.faultline.report.text.Printable;
 
-/// A fact about how a run was simulated, such as an ignored JVM option. It is no check, and does
-/// not affect the verdict.
+/// An informational remark in a run's report about how the run was simulated, such as an ignored
+/// JVM option. It is not a check and does not affect the verdict.
 ///
 /// @param text one sentence without a full stop
 public record Note(String topic, String text) {
 
-    /// The topic of a note that a substitute has run although the scenario did not ask for one. A
-    /// summary shows it first.
+    /// The topic of a note that a substitute server ran although the scenario did not ask for one.
+    /// Summaries show it first.
     public static final String FALLBACK = "fallback";
 
     public Note {

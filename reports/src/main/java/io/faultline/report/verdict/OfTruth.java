@@ -1,5 +1,6 @@
 package io.faultline.report.verdict;
 
-/// What rests on what happened, or on what is true of the whole system: not on what one controller
-/// believes. If it compares controllers, it says of each who it is.
+/// A marker interface for checks that depend only on the simulation's ground truth or on the whole
+/// system, not on one controller's view of the cluster. A check that compares controllers names
+/// each of them.
 public interface OfTruth {}

@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.DoublePredicate;
 
-/// Searches for one known defect with the command line of one build.
+/// Runs `faultline search` as a child process until it finds one known defect, and measures the CPU
+/// time, for the [Defects] benchmark. A failure counts only if the same seed passes on the control,
+/// which is the fixed release or configuration.
 ///
 /// @param directory contains the results of each trial, in a directory named after its first seed
 record DefectSearch(

@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The known defects that the benchmark searches for.
+/// The list of known bugs in released systems that the [Defects] benchmark searches for, read from
+/// a YAML file. Each has a scenario, and the settings that select a fixed version as a control.
 public record DefectSuite(@Setting("the defects") List<Entry> defects) {
 
     /// A defect of a released system.

@@ -22,7 +22,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.Executors;
 
-/// Measures the CPU time and the seeds that `search` needs to find each known defect.
+/// A benchmark of bug-finding speed: measures the CPU time and the number of seeds that
+/// `faultline search` needs to find each known defect, as the median of five seed ranges.
 @Command(
         name = "defects",
         description = "Measures how quickly search finds known defects.",

@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
-/// A measured value, or a lower bound for it.
+/// A cost reported by the defect-search benchmark, such as CPU seconds or seeds. It is only a lower
+/// bound if the searches hit their time cap before finding the defect.
 record Figure(double value, boolean isBound) {
 
     /// The median cost of an odd number of ranges. Skipped ranges count as lower bounds of zero.

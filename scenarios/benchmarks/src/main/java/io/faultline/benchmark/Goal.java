@@ -3,10 +3,11 @@ package io.faultline.benchmark;
 import java.util.Locale;
 import java.util.OptionalDouble;
 
-/// What systems are meant to reach.
+/// A performance target of the scale benchmark, such as a minimum simulation speed or a maximum
+/// heap size, together with the measured value.
 ///
-/// @param atLeast whether the bound is the least that will do, or the most
-/// @param reached empty if it was not measured
+/// @param atLeast whether the bound is a minimum rather than a maximum
+/// @param reached the measured value; empty if it was not measured
 record Goal(String name, boolean atLeast, double bound, String unit, OptionalDouble reached) {
 
     static Goal least(String name, double bound, String unit, OptionalDouble reached) {
@@ -25,7 +26,7 @@ record Goal(String name, boolean atLeast, double bound, String unit, OptionalDou
         return (atLeast ? value >= bound : value <= bound) ? "✓ met" : "✗ missed";
     }
 
-    /// The name, the value, and whether it was reached.
+    /// Formats the target, the measured value and whether the target was met.
     @Override
     public String toString() {
         return String.format(
@@ -39,7 +40,7 @@ record Goal(String name, boolean atLeast, double bound, String unit, OptionalDou
                 reached.isEmpty() ? "" : ": " + number(reached.getAsDouble()));
     }
 
-    /// Two digits or so.
+    /// Formats a number with about three significant digits.
     static String number(double value) {
         int digits = value < 0.1 ? 4 : value < 10 ? 2 : value < 100 ? 1 : 0;
         return String.format(Locale.ROOT, "%." + digits + "f", value);

@@ -1,6 +1,7 @@
 package io.faultline.benchmark;
 
-/// Who listens to whose heartbeats in the systems that are measured.
+/// The heartbeat topologies (which node monitors which) that the scale benchmark measures, each
+/// with its failure detector settings and its largest cluster size.
 enum Heartbeats {
     COORDINATOR("coordinator", timeout("coordinator"), 100_000),
     TREE("tree, fan-out 100", timeout("{ kind: tree, fanOut: 100 }"), 100_000),
@@ -12,8 +13,8 @@ enum Heartbeats {
     private final String detector;
     private final int largest;
 
-    /// @param detector as in a scenario file
-    /// @param largest how many partitions it is measured with at most
+    /// @param detector the detector settings, in scenario file syntax
+    /// @param largest the largest number of shards to measure
     Heartbeats(String title, String detector, int largest) {
         this.title = title;
         this.detector = detector;

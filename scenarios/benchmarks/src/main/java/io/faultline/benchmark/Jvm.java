@@ -7,11 +7,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/// The JVMs that systems are measured in, each for one question.
+/// Runs a benchmark's main class in a fresh child JVM with fixed heap and GC options, and returns
+/// its output, so that measurements do not influence each other.
 final class Jvm {
 
-    /// 4 GB, a collector without barriers for other threads, and a nursery that is not much larger
-    /// than the caches.
+    /// A 4 GB heap, a collector without concurrent barriers, and a young generation that is not
+    /// much larger than the CPU caches.
     private static final List<String> OPTIONS =
             List.of(
                     "-Xmx4g",
@@ -22,15 +23,15 @@ final class Jvm {
 
     private Jvm() {}
 
-    /// Runs a class in a new JVM.
+    /// Runs a class in a new JVM, which inherits standard error.
     ///
-    /// @return what it printed; empty if it failed, after it has said why
+    /// @return its standard output; empty if it failed
     static Optional<String> ask(Class<?> main, String... arguments)
             throws IOException, InterruptedException {
         return ask(List.of(), main, arguments);
     }
 
-    /// As [#ask(Class, String...)], with more options, which count more than those of every JVM.
+    /// Like [#ask(Class, String...)], with extra JVM options that override the defaults.
     static Optional<String> ask(List<String> options, Class<?> main, String... arguments)
             throws IOException, InterruptedException {
         var command = new ArrayList<String>();
@@ -45,7 +46,7 @@ final class Jvm {
         return process.waitFor() == 0 ? Optional.of(answer) : Optional.empty();
     }
 
-    /// This JVM, and what the machine has to do now.
+    /// Describes this JVM, the machine and its current load.
     static String describe() {
         var system = ManagementFactory.getOperatingSystemMXBean();
         return String.format(

@@ -10,7 +10,8 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
 
-/// Follows the `runs.ndjson` of a running search, and looks for failures of one check.
+/// Tails the `runs.ndjson` log of a running search, so that the defect-search benchmark can stop at
+/// the first failure of the check that it is looking for.
 final class RunWatch {
 
     /// The exit codes of violated checks.

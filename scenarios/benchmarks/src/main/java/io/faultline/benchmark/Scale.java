@@ -15,11 +15,12 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 
-/// Measures what a second of virtual time costs systems of all sizes, and writes it down as a page
-/// with a picture.
+/// The entry point of the benchmarks jar. By default it measures the wall-clock cost of one second
+/// of virtual time for each cluster size and heartbeat topology, and writes a Markdown page, a CSV
+/// file and a chart. Subcommands start the other benchmarks.
 ///
-/// Each measurement has a JVM of its own. A round measures everything once, and there are several
-/// rounds: a machine that becomes slower for a while slows them all.
+/// Each measurement runs in its own JVM. Measurements are interleaved over several rounds, so that
+/// a temporary slowdown of the machine affects all of them alike.
 public final class Scale {
 
     private static final String USAGE =
@@ -41,7 +42,7 @@ public final class Scale {
     private final List<String> lengths;
     private boolean failed;
 
-    /// @param quick whether to see only that it works
+    /// @param quick whether to run only a short smoke test
     private Scale(boolean quick) {
         this.quick = quick;
         rounds = quick ? 1 : 3;
@@ -80,8 +81,7 @@ public final class Scale {
         return measured.isPresent() ? 0 : 1;
     }
 
-    /// @return whether everything could be measured; whether the goals were reached is another
-    ///   question
+    /// @return whether all measurements completed, regardless of whether the targets were met
     private boolean measure(Path folder) throws IOException, InterruptedException {
         var before = Jvm.describe();
         System.out.println(before);
@@ -120,7 +120,7 @@ public final class Scale {
                 .forEach(costs.computeIfAbsent(cluster, _ -> new ArrayList<>())::add);
     }
 
-    /// What a second of virtual time costs in the median, in milliseconds.
+    /// Returns the median wall-clock milliseconds per second of virtual time.
     private OptionalDouble cost(Cluster cluster) {
         var sorted = costs.getOrDefault(cluster, List.of()).stream().sorted().toList();
         int size = sorted.size();
@@ -131,7 +131,7 @@ public final class Scale {
                 .average();
     }
 
-    /// How many seconds of virtual time pass in one on the wall, in the median.
+    /// Returns the median speed as a multiple of real time.
     private OptionalDouble speed(Cluster cluster) {
         return cost(cluster).stream().map(cost -> MILLIS_PER_SECOND / cost).findFirst();
     }

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 
-/// A folder for what a measurement writes, which is deleted afterwards.
+/// A temporary directory for a benchmark's output, deleted recursively on close.
 record Scratch(Path folder) implements AutoCloseable {
 
     Scratch() throws IOException {

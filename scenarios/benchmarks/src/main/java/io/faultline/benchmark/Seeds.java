@@ -17,10 +17,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/// What a seed of a search costs, from the scenario to the verdict, and what as many events cost
-/// that do nothing but beat like a heart: a timer, the end of a piece of work, and a message.
+/// Benchmarks the time per seed of a search, from scenario to verdict, against the same number of
+/// bare kernel events (a minimal heartbeat loop). The ratio is the overhead of the model and the
+/// checks.
 ///
-/// Both are measured in this JVM, in turn, after a warm-up.
+/// The two are measured alternately in this JVM, after a warm-up.
 public final class Seeds {
 
     private static final String SCENARIO = "chaos/random-crash";
@@ -30,7 +31,7 @@ public final class Seeds {
 
     private Seeds() {}
 
-    /// Prints what a seed costs in each round, and the median of both.
+    /// Prints the time per seed and the ratio for each round, then their medians.
     public static void main(String[] args) {
         var scenario = new ScenarioParser().parse(Catalogue.load().find(SCENARIO), Map.of());
         long seed = 1;
@@ -78,7 +79,7 @@ public final class Seeds {
                 .events();
     }
 
-    /// Runs so many events of hearts.
+    /// Runs the given number of bare heartbeat events.
     private static void beat(long events) {
         var simulation =
                 new Simulation(
@@ -94,7 +95,7 @@ public final class Seeds {
         simulation.run();
     }
 
-    /// Beats, and is heard by the first.
+    /// Sends periodic heartbeats to the first entity.
     @Entity
     static final class Heart {
         private static final long PERIOD = Duration.ofMillis(500).toNanos();

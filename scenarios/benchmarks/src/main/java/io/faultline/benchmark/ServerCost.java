@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 
-/// Compares the processor time per seed of the service examples on the real servers and on the
-/// substitutes. Both alternate in one warm worker, in rounds of the same seeds.
+/// Benchmarks the CPU time per seed of the example applications on real servers, such as PostgreSQL
+/// and Redis, against their Java substitutes. The two alternate in one warm worker JVM, in rounds
+/// of the same seeds.
 ///
 /// Usage, from the root of the repository: `ServerCost [EXAMPLE]...`
 public final class ServerCost {
@@ -73,7 +74,7 @@ public final class ServerCost {
         return (processorSeconds() - before) / SEEDS;
     }
 
-    /// Of this JVM, its workers, and all processes that they have reaped.
+    /// Sums the CPU time of this JVM, its workers, and all processes that they have reaped.
     private static double processorSeconds() throws IOException {
         var processes = new ArrayList<>(ProcessHandle.current().children().toList());
         processes.add(ProcessHandle.current());

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 
-/// How long a run takes as a whole process, from the start of the script to the verdict and to the
-/// end, beside `version`, which does nothing but start.
+/// Benchmarks `faultline run` as a whole process: the time from launching the script to the verdict
+/// and to the exit, compared with `faultline version`, which only starts up.
 ///
-/// The commands take turns, so that a machine that becomes slower for a while slows them all.
+/// The commands are interleaved, so that a temporary slowdown of the machine affects all alike.
 final class Start {
 
     private static final String SCENARIO = "three-regions";
@@ -32,9 +32,9 @@ final class Start {
         this.folder = folder;
     }
 
-    /// Prints medians and spread.
+    /// Prints the medians and ranges.
     ///
-    /// @param script the `faultline` that is measured, which has its cache already
+    /// @param script the launcher to measure, whose AOT cache must already exist
     static void measure(Path script) throws IOException, InterruptedException {
         try (var scratch = new Scratch()) {
             new Start(script.toAbsolutePath(), scratch.folder()).measure();

@@ -17,12 +17,11 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// A thousand of a million partitions crash at once, in twenty seconds of virtual time: how long it
-/// takes to run that, to judge it, and to write all that a run writes.
+/// Benchmarks a cluster of a million shards with tree-structured heartbeats, of which a thousand
+/// crash at once. It times the setup, twenty seconds of simulation, the checks and the reports.
 public final class TreeLoss {
 
-    /// Less than 8 GiB with all that a JVM needs beside its heap, and a nursery in which the events
-    /// of such a system find room.
+    /// Keeps the whole JVM under 8 GiB, with a young generation large enough for the events.
     static final List<String> HEAP = List.of("-Xmx7500m", "-Xmn2g");
 
     private static final int PARTITIONS = 1_000_000;
@@ -32,8 +31,7 @@ public final class TreeLoss {
 
     private TreeLoss() {}
 
-    /// Prints how long each part took, and how much of the heap was in use at most. The exit code
-    /// tells whether all expectations held.
+    /// Prints the time of each stage and the peak heap. Exits with 1 unless all expectations held.
     public static void main(String[] args) throws IOException {
         new TreeLoss().measure();
     }

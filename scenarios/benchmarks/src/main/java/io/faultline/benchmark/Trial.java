@@ -1,13 +1,14 @@
 package io.faultline.benchmark;
 
-/// One search of a range of seeds. If it did not find the defect, its costs are lower bounds.
+/// The result of searching one seed range for a known defect, in the [Defects] benchmark. If the
+/// defect was not found, the costs are lower bounds.
 ///
-/// @param cpuSeconds until the failure was confirmed in a fresh JVM
+/// @param cpuSeconds the CPU time until the failure was confirmed in a fresh JVM
 /// @param reportedSeconds the CPU time until the search printed the path of the failure's report;
 ///   `cpuSeconds` if it did not do so earlier
-/// @param controlFailures the failures that did not count because the control failed too
-/// @param otherFailures those that did not count because the defect's check held, or Faultline
-///   itself failed
+/// @param controlFailures the failures that did not count because the fixed version failed too
+/// @param otherFailures the failures that did not count because the defect's check held, or
+///   Faultline itself failed
 record Trial(
         double cpuSeconds,
         double reportedSeconds,

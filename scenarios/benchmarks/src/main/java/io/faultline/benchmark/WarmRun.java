@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/// What a run costs in a JVM that has made the same one before: from the parsed scenario to the
-/// verdict, and to all files that a run writes, its page included.
+/// Benchmarks one simulation run in a warmed-up JVM: the time from the parsed scenario to the
+/// verdict, and to the last result file, including the HTML report.
 public final class WarmRun {
 
     private static final String SCENARIO = "three-regions";

@@ -21,8 +21,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/// Where a campaign is kept, and how it is run until it ends or the program is interrupted: shared
-/// by the commands that run one.
+/// The picocli mixin with `--out` and `--resume`, shared by commands that execute a campaign (a
+/// batch of runs, such as a search or sweep). It opens or resumes the results directory, runs the
+/// campaign with a progress display, and writes the results even after an interruption.
 final class CampaignOptions {
 
     @Option(
@@ -46,31 +47,30 @@ final class CampaignOptions {
     private SameBuild build;
     private volatile Ticker current;
 
-    /// Writes what came of a campaign.
+    /// Writes the result files of a campaign.
     @FunctionalInterface
     interface Writer {
         Written write() throws IOException;
     }
 
-    /// What is left to do once the results are written.
+    /// The output that follows once the result files are written.
     ///
-    /// @param text what is printed
-    /// @param end says what can be done next, and gives the exit code; left out if the campaign was
-    ///   interrupted
+    /// @param text the summary to print
+    /// @param end prints hints and returns the exit code; skipped if the campaign was interrupted
     record Written(String text, End end) {}
 
-    /// The end of a command.
+    /// The final step of a command, which returns its exit code.
     @FunctionalInterface
     interface End {
         int exitCode() throws IOException;
     }
 
-    /// Notes the build that the runs will be of. To be called before the campaign is opened.
+    /// Records the current build of the user's code. Must be called before the campaign is opened.
     void isOf(List<Scenario> scenarios) {
         build = new SameBuild(scenarios, spec.commandLine().getErr());
     }
 
-    /// The folder of the campaign.
+    /// Returns the results directory.
     ///
     /// @param scenario the name of the scenario
     CampaignFolder folder(CampaignFolder.Kind kind, String scenario) {
@@ -86,9 +86,9 @@ final class CampaignOptions {
         return new CampaignFolder(path, kind);
     }
 
-    /// Begins the campaign, or goes on with it.
+    /// Starts or resumes the campaign's log.
     ///
-    /// @param plan all that its runs depend on, but for their seeds
+    /// @param plan everything that the runs depend on, except their seeds
     RunLog open(CampaignFolder folder, String plan) throws IOException {
         try {
             if (resume != null) {
@@ -102,7 +102,7 @@ final class CampaignOptions {
         }
     }
 
-    /// Before runs are added to those in a folder, or taken from there.
+    /// Checks that a directory's runs match this plan, version and build before they are reused.
     void check(CampaignFolder folder, String plan) throws IOException {
         if (CampaignFolder.isOne(folder.path())) {
             others.check(folder.path(), folder.madeBy(), build.hasPrograms());
@@ -115,10 +115,10 @@ final class CampaignOptions {
         }
     }
 
-    /// Runs a campaign, and has its results written and printed, as far as they go.
+    /// Runs a campaign, then writes and prints its results, even if they are partial.
     ///
-    /// @param howFar says how far it is
-    /// @param draft its page as long as it goes on, of how far it is in words
+    /// @param howFar supplies the current progress
+    /// @param draft renders the interim HTML report, given the progress as text
     /// @return the exit code
     int run(
             Campaign campaign,
@@ -163,7 +163,7 @@ final class CampaignOptions {
         current.aside(saying);
     }
 
-    /// Makes the runs, as long as there is an engine that makes them.
+    /// Executes the runs, and returns the exception if the engine was lost.
     private static Optional<LostEngine> runs(Campaign campaign) {
         try {
             campaign.run();

@@ -22,7 +22,9 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Which values of settings meet: shared by the commands that run a scenario with many of them.
+/// The picocli mixin with `--sampler` and `--constraint`, shared by commands that vary a scenario's
+/// settings. It expands the varied settings into cells (combinations of values) by grid, Latin
+/// hypercube or Morris sampling, and drops the cells that violate a constraint.
 final class CellOptions {
 
     private static final int MOST_REASONS = 5;
@@ -49,10 +51,10 @@ final class CellOptions {
                             + " trajectories that change one setting at a time.")
     private Sampler sampler;
 
-    /// The cells and their seeds.
+    /// Plans the cells and their seeds.
     ///
     /// @param axes the settings and their values
-    /// @param repeat how many seeds each cell is run with, from the scenario's own on
+    /// @param repeat the number of seeds per cell, starting at the scenario's seed
     Sweep.Plan plan(ScenarioSource source, Scenario scenario, List<Axis> axes, int repeat) {
         if (repeat < 1) {
             throw new Misuse("--repeat must be at least 1; got " + repeat);
@@ -73,7 +75,7 @@ final class CellOptions {
         return plan;
     }
 
-    /// The scenario of a cell, which is run with the same seeds as all others.
+    /// Parses the scenario of a cell, which must keep the seed that all cells share.
     private Scenario cell(
             ScenarioSource source, Scenario scenario, Source text, Map<String, String> values) {
         var cell = source.read(text, values);
@@ -85,7 +87,7 @@ final class CellOptions {
         return cell;
     }
 
-    /// Why no cell can be run, each reason once.
+    /// Explains why no cell can be run, listing each distinct reason once.
     static String reasons(Sweep.Plan plan) {
         var cells = new LinkedHashMap<String, List<Sweep.Cell>>();
         for (var cell : plan.cells()) {
@@ -114,9 +116,9 @@ final class CellOptions {
         return String.join("\n", lines);
     }
 
-    /// The settings that are varied, and their values.
+    /// Parses the varied settings and their values.
     ///
-    /// @param vary as on the command line
+    /// @param vary the arguments of `--vary`
     List<Axis> axes(ScenarioSource source, List<String> vary) {
         var written = source.written();
         return Misuse.ifInvalid(() -> {

@@ -27,7 +27,9 @@ import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
-/// A command that runs a scenario with many settings, and the same seeds for each.
+/// The base class of commands, such as `tune`, that run a scenario for many cells (combinations of
+/// setting values) with the same seeds. It holds their shared options and drives the [Campaign];
+/// a subclass supplies the planner and the reports.
 abstract class CellsCommand implements Callable<Integer> {
 
     @Mixin private ScenarioSource source;
@@ -42,13 +44,13 @@ abstract class CellsCommand implements Callable<Integer> {
 
     @Spec private CommandSpec spec;
 
-    /// The runs of a command, and what becomes of them.
+    /// The command-specific parts of a campaign.
     ///
-    /// @param planner says which are made
-    /// @param earlier how many were made before, in a folder that is resumed
-    /// @param howFar says how far it is when so many were made
-    /// @param draft makes the page as long as it goes on
-    /// @param results writes what was found
+    /// @param planner chooses the runs
+    /// @param earlier the number of runs already in a resumed directory
+    /// @param howFar converts a number of completed runs into progress
+    /// @param draft renders the interim HTML report
+    /// @param results writes the final results
     record Work(
             Planner planner,
             long earlier,
@@ -56,15 +58,15 @@ abstract class CellsCommand implements Callable<Integer> {
             Unfinished draft,
             Results results) {}
 
-    /// Makes the page of a campaign that goes on.
+    /// Renders the interim HTML report of a running campaign.
     @FunctionalInterface
     interface Unfinished {
-        /// @param version the versions of Faultline that made the runs
-        /// @param howFar how far it is, in words
+        /// @param version the Faultline versions that executed the runs
+        /// @param howFar the progress as text
         String page(Campaign campaign, String version, String howFar);
     }
 
-    /// Writes the results of a campaign, as far as it has gone.
+    /// Writes the possibly partial results of a campaign.
     @FunctionalInterface
     interface Results {
         CampaignOptions.Written write(Campaign campaign, CampaignFolder folder) throws IOException;
@@ -74,12 +76,12 @@ abstract class CellsCommand implements Callable<Integer> {
         return source.read();
     }
 
-    /// The scenario as it was written.
+    /// Returns the source text of the scenario.
     final Source text() {
         return source.source();
     }
 
-    /// What follows `./faultline run` to have the scenario run.
+    /// Returns the arguments with which `./faultline run` runs this scenario.
     final String arguments() {
         return source.arguments();
     }
@@ -89,7 +91,7 @@ abstract class CellsCommand implements Callable<Integer> {
         return cells.axes(source, vary);
     }
 
-    /// The scenario with some values changed, and where its settings are written.
+    /// Parses the scenario with overrides, keeping the source positions of its settings.
     final Written with(Map<String, String> values) {
         return source.written(source.source(), values);
     }
@@ -98,7 +100,7 @@ abstract class CellsCommand implements Callable<Integer> {
         spec.commandLine().getErr().println("faultline: " + text);
     }
 
-    /// The cells and their seeds; nothing if none can be run, which is said.
+    /// Plans the cells and their seeds. If none can run, prints the reasons and returns empty.
     final Optional<Sweep.Plan> cells(Scenario scenario, List<Axis> axes, int repeat) {
         var plan = cells.plan(source, scenario, axes, repeat);
         if (plan.size() == 0) {
@@ -108,10 +110,10 @@ abstract class CellsCommand implements Callable<Integer> {
         return Optional.of(plan);
     }
 
-    /// Makes the runs, or those that are left.
+    /// Executes the runs that are not in the log yet.
     ///
-    /// @param shards where else there are runs of the same
-    /// @param work what is done with a log of runs
+    /// @param shards names other directories whose runs are merged in
+    /// @param work creates the command-specific parts for the opened log
     /// @return the exit code
     final int run(
             CampaignFolder.Kind kind,
@@ -150,9 +152,9 @@ abstract class CellsCommand implements Callable<Integer> {
                 .toList();
     }
 
-    /// What is printed, and the exit code.
+    /// Bundles the summary and the exit code.
     ///
-    /// @param fault what is wrong with the runs themselves, which is graver than what they found
+    /// @param fault a problem with the runs themselves, whose exit code takes precedence
     final CampaignOptions.Written written(
             Supplier<String> asJson, Supplier<String> asText, Optional<Fault> fault, int exitCode) {
         return new CampaignOptions.Written(

@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Describes all commands as their `--help` does.
+/// Generates the command-line reference (commands, options and exit codes) from picocli's model, so
+/// that it always matches `--help`.
 final class CommandsText {
 
     private CommandsText() {}
@@ -58,7 +59,7 @@ final class CommandsText {
         return List.of("`" + name + "`", text(argument.description()));
     }
 
-    /// The lines of a description as one.
+    /// Joins the lines of a picocli description into one.
     private static String text(String... lines) {
         return Stream.of(lines)
                 .map(line -> line.replace("%n", " ").replace("%%", "%").strip())

@@ -17,7 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-/// `faultline compare`: what differs between two results.
+/// Implements `faultline compare`, which compares the stored results of two runs, searches or
+/// sweeps, and reports a regression through its exit code.
 @Command(
         name = "compare",
         description = {

@@ -16,7 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The options of `replay` that inspect programs: a debugger and thread dumps.
+/// The options of `faultline replay` for inspecting simulated programs: `--debug` stops at a
+/// virtual time and waits for a Java debugger, and `--dump-at` takes thread dumps.
 final class DebugOptions {
 
     private static final int DEFAULT_PORT = 5005;

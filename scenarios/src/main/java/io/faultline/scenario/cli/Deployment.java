@@ -13,8 +13,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// How the system of a preset is usually deployed, and what its operators ask. `init --like` writes
-/// a scenario from it.
+/// The typical deployment of a real system that has a preset, such as etcd: cluster size,
+/// replication, tolerated pauses and outage objective. It is loaded from `deployments.yaml`, and
+/// `faultline init --like` generates a starter scenario from it.
 public record Deployment(
         @Setting("the question that the scenario answers") String question,
         @Setting("the unit of the real system that a shard represents") String shard,
@@ -38,11 +39,11 @@ public record Deployment(
 
     /// How the data of a shard survives the loss of its machine.
     public enum Storage {
-        /// It has no replica, and is started again elsewhere.
+        /// The shard has no replica and is restarted elsewhere.
         SINGLE,
         /// A replica takes over.
         STANDBYS,
-        /// Clients ask several replicas.
+        /// Clients read from and write to a quorum of replicas.
         QUORUMS
     }
 

@@ -16,7 +16,8 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.function.Consumer;
 
-/// Where the runs of a campaign are made: shared by the commands that can leave this machine.
+/// The picocli mixin with `--engine` and `--master`. It selects where a campaign's simulation runs
+/// execute: in this process or on an Apache Spark cluster.
 final class Engines {
 
     private static final String EMBEDDED = "embedded";
@@ -41,7 +42,7 @@ final class Engines {
     @Spec(Target.MIXEE)
     private CommandSpec spec;
 
-    /// Runs are made elsewhere, while failures are shrunk here.
+    /// Executes runs remotely, and also interrupts the local engine that shrinks failures.
     private record Both(Engine there, LocalEngine here) implements Engine {
 
         @Override
@@ -61,12 +62,12 @@ final class Engines {
         }
     }
 
-    /// Whether another program has to make the runs, since this one cannot reach them.
+    /// Whether the command must be relaunched through `spark-submit` to get Spark's classes.
     boolean areElsewhere() {
         return engine.equals(SparkSubmit.ENGINE) && (provider().isEmpty() || !SparkSubmit.isOver());
     }
 
-    /// Has that program run this command.
+    /// Relaunches this command through `spark-submit`.
     ///
     /// @return its exit code
     int runElsewhere() throws IOException {
@@ -78,9 +79,9 @@ final class Engines {
         }
     }
 
-    /// The one that was chosen.
+    /// Returns the selected engine.
     ///
-    /// @param here makes runs in this program, and ends with the chosen one
+    /// @param here the local engine, which is interrupted together with the selected one
     Engine engine(Jobs jobs, LocalEngine here) {
         if (engine.equals(EMBEDDED)) {
             if (master != null) {

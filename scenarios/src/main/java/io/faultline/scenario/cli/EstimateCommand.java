@@ -28,7 +28,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
-/// `faultline estimate`: how likely a rare event is.
+/// Implements `faultline estimate`, which estimates the probability of a rare event, such as quorum
+/// loss, by multilevel splitting or by plain Monte Carlo runs.
 @Command(
         name = "estimate",
         description = {
@@ -203,7 +204,7 @@ final class EstimateCommand implements Callable<Integer> {
         }
     }
 
-    /// Writes the page as it goes.
+    /// Runs the estimate while keeping an interim HTML report up to date.
     private Estimate estimate(
             Scenario scenario,
             Peril peril,

@@ -15,7 +15,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 
-/// `faultline export`: results for other programs.
+/// Implements `faultline export`, which converts stored results to Perfetto, Prometheus,
+/// OpenMetrics or CSV format.
 @Command(
         name = "export",
         description = {

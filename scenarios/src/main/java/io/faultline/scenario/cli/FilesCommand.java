@@ -30,7 +30,8 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 
-/// `faultline files`: the files of a host at a moment of a run.
+/// Implements `faultline files`, which replays a run and copies out the files of a simulated host
+/// as they were at a given virtual time, or just before and after a power failure.
 @Command(
         name = "files",
         description = {

@@ -5,7 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/// A folder for a first test of a program: a small server, a client, and a scenario with them.
+/// Writes the starter directory of `faultline init --program` from bundled resources: an example
+/// Java server, a client, and a scenario that tests them.
 final class FirstProgram {
 
     private static final String SCENARIO = "my-service.yaml";
@@ -14,9 +15,9 @@ final class FirstProgram {
 
     private FirstProgram() {}
 
-    /// Writes the folder, which must not be there yet.
+    /// Creates the directory, which must not exist yet.
     ///
-    /// @return its scenario
+    /// @return the path of the scenario file
     static Path write(Path folder) throws IOException {
         Files.createDirectories(folder.toAbsolutePath().getParent());
         Files.createDirectory(folder);

@@ -18,9 +18,10 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// `init` in a Maven or Gradle project.
+/// Implements `faultline init` inside a Maven or Gradle project: builds the project, generates a
+/// scenario that runs it, tries the scenario once without faults and writes it.
 ///
-/// @param directory an absolute path
+/// @param directory the absolute path of the project
 record FirstProject(Path directory) {
 
     private static final String MODEL = ". To model a system instead, add --like or --shards";

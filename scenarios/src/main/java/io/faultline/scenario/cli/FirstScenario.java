@@ -5,13 +5,13 @@ import io.faultline.scenario.format.Durations;
 import java.time.Duration;
 import java.util.Optional;
 
-/// A first scenario: machines crash, stand still and lose their zone, each for long enough to be
-/// noticed.
+/// Generates the YAML of the starter scenario that `faultline init` writes for a modelled system.
+/// It injects short pauses, a node crash and, with several zones, a zone outage.
 ///
-/// @param like the preset with its time-outs; its own if there is none
+/// @param like the preset whose timeouts to use; if empty, the file has example timeouts
 record FirstScenario(String name, Optional<String> like, int shards, int machines, int zones) {
 
-    /// How long a machine or a zone is down: many times what the detector of the file needs.
+    /// The length of a node or zone outage, many times the detector's timeout.
     private static final Duration DOWN = Duration.ofMinutes(1);
 
     FirstScenario {
@@ -36,7 +36,7 @@ record FirstScenario(String name, Optional<String> like, int shards, int machine
         }
     }
 
-    /// @param command that writes it
+    /// @param command the command that generates this file, for its header comment
     String text(String command) {
         var header =
                 """

@@ -4,7 +4,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/// The names that earlier releases gave to topics of `faultline help`.
+/// Maps the `faultline help` topic names of earlier releases to their current names, so that the
+/// old names keep working.
 final class FormerTopics {
 
     private static final Map<String, String> RENAMED =

@@ -1,11 +1,12 @@
 package io.faultline.scenario.cli;
 
-/// A way to show how far something has got. It is asked once a second.
+/// The styles in which a long-running command prints its progress: a terminal bar, plain lines,
+/// JSON lines or nothing. The selected style is polled once a second for the text to print.
 enum Gauge {
 
-    /// One line that is written over, on a terminal.
+    /// A single line that is redrawn in place on a terminal.
     BAR {
-        /// A terminal that does not wrap lines cuts them off, however narrow it is or becomes.
+        /// Disables line wrapping, so that a narrow terminal truncates the bar.
         @Override
         String text(HowFar now, long second) {
             return "\r\u001b[?7l" + now.bar() + "\u001b[K\u001b[?7h";
@@ -17,8 +18,8 @@ enum Gauge {
         }
     },
 
-    /// Lines that come ever less often: after 1, 2, 4, 8 seconds and so on, and then every five
-    /// minutes, since build servers end what is silent for ten.
+    /// A line after 1, 2, 4, 8 seconds and so on, then every five minutes, because CI servers kill
+    /// jobs that are silent for ten.
     PLAIN {
         @Override
         String text(HowFar now, long second) {
@@ -27,7 +28,7 @@ enum Gauge {
         }
     },
 
-    /// The same without those of the first seconds: what is over soon says nothing.
+    /// Like [#PLAIN], but silent for the first ten seconds, so short commands print nothing.
     PATIENT {
         @Override
         String text(HowFar now, long second) {
@@ -53,12 +54,12 @@ enum Gauge {
     private static final long SOON = 10;
     private static final long STEADY = 300;
 
-    /// What is to be written now, which may be nothing.
+    /// Returns the text to print now, which may be empty.
     ///
-    /// @param second how many seconds it has taken, from 1 on
+    /// @param second the elapsed seconds, starting at 1
     abstract String text(HowFar now, long second);
 
-    /// What makes the last [#text] disappear, if it is to.
+    /// Returns the control sequence that erases the last [#text], if this style erases it.
     String erasure() {
         return "";
     }

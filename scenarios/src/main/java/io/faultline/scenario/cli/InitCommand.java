@@ -23,7 +23,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
-/// `faultline init`: a first scenario of the user's own system, ready to run.
+/// Implements `faultline init`, which writes a ready-to-run starter scenario: for the surrounding
+/// Maven or Gradle project, for an example service, or for a model of the user's system.
 @Command(
         name = "init",
         description = {
@@ -109,7 +110,7 @@ final class InitCommand implements Callable<Integer> {
                         .map(console -> new BufferedReader(console.reader())));
     }
 
-    /// @param answers what people type; nothing if there is no terminal
+    /// @param answers the user's terminal input; empty if there is no terminal
     InitCommand(Optional<BufferedReader> answers) {
         this.answers = answers;
     }
@@ -151,7 +152,7 @@ final class InitCommand implements Callable<Integer> {
         return file;
     }
 
-    /// Says how to go on.
+    /// Prints the commands to run next.
     private int next(Path written, Path scenario, int seeds) throws IOException {
         var out = spec.commandLine().getOut();
         var named = ShellWords.quoted(scenario.toString());
@@ -194,7 +195,7 @@ final class InitCommand implements Callable<Integer> {
         return answer == null || answer.isBlank() ? usual : answer.strip();
     }
 
-    /// There is no terminal to ask.
+    /// Applies and prints the defaults when there is no terminal to prompt on.
     private void sayDefaults() {
         checkPreset();
         var taken = new ArrayList<String>();
@@ -240,7 +241,7 @@ final class InitCommand implements Callable<Integer> {
                 new FirstScenario(name(), Optional.ofNullable(like), shards, machines, zones));
     }
 
-    /// The name of the file, as a scenario may be called.
+    /// Derives a valid scenario name from the file name.
     private String name() {
         var name =
                 file.getFileName()
@@ -251,7 +252,7 @@ final class InitCommand implements Callable<Integer> {
         return name.isEmpty() ? "my-system" : name;
     }
 
-    /// What writes the same file without a question.
+    /// Returns the command that writes the same file without prompting.
     private String command() {
         var words = new ArrayList<>(List.of("init", ShellWords.quoted(file.toString())));
         if (like != null) {

@@ -4,18 +4,18 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/// Tells a command when the program is interrupted, and has the program wait until the command has
-/// tidied up.
+/// A JVM shutdown hook for graceful Ctrl-C handling. It tells the running command to stop, then
+/// delays the exit until the command has cleaned up and closed this object, or a timeout expires.
 final class Interruption implements AutoCloseable {
 
     private final CountDownLatch over = new CountDownLatch(1);
     private final Thread interrupter;
     private volatile boolean hasCome;
 
-    /// From now on.
+    /// Registers the hook.
     ///
-    /// @param patience how long the program waits at most
-    /// @param told has the command end soon
+    /// @param patience the longest time for which the exit is delayed
+    /// @param told asks the command to stop
     Interruption(Duration patience, Runnable told) {
         interrupter =
                 Thread.ofPlatform()
@@ -31,17 +31,17 @@ final class Interruption implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(interrupter);
     }
 
-    /// Whether the program was told to end.
+    /// Whether the JVM has begun to shut down.
     boolean hasCome() {
         return hasCome;
     }
 
-    /// Waits until the command is over, but no longer than this.
+    /// Waits up to the given time for the command to finish.
     boolean isOverWithin(Duration time) throws InterruptedException {
         return over.await(time.toNanos(), TimeUnit.NANOSECONDS);
     }
 
-    /// All is tidy. If the program was interrupted it may be gone after this.
+    /// Signals that cleanup is complete. During a shutdown, the JVM may exit right after this.
     @Override
     public void close() {
         over.countDown();

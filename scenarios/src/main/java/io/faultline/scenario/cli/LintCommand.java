@@ -17,7 +17,8 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.concurrent.Callable;
 
-/// `faultline lint`: settings of a scenario that contradict each other.
+/// Implements `faultline lint`, which statically checks a scenario for contradictory settings, such
+/// as a timeout shorter than the operation it waits for, and prints a remedy for each.
 @Command(
         name = "lint",
         description = {
@@ -28,7 +29,7 @@ import java.util.concurrent.Callable;
         mixinStandardHelpOptions = true)
 final class LintCommand implements Callable<Integer> {
 
-    /// Longer values stand out of their column.
+    /// Values longer than this do not widen their column.
     private static final int WIDTH = 40;
 
     @Mixin private ScenarioSource source;

@@ -32,7 +32,8 @@ import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
-/// `faultline logs`: what the programs of a run printed.
+/// Implements `faultline logs`, which prints the output of a run's programs, filtered by host,
+/// virtual time, level or regular expression. It reads the recorded log, or else replays the run.
 @Command(
         name = "logs",
         description = {

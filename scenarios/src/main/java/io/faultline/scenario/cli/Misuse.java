@@ -2,7 +2,7 @@ package io.faultline.scenario.cli;
 
 import java.util.function.Supplier;
 
-/// A mistake in the command line. [Main] says it, and where there is help.
+/// Thrown for an invalid command line. [Main] prints the message and a pointer to the help.
 final class Misuse extends RuntimeException {
 
     Misuse(String message) {
@@ -13,7 +13,7 @@ final class Misuse extends RuntimeException {
         super(cause.getMessage(), cause);
     }
 
-    /// Something that the command line asks for, and that may make no sense.
+    /// Evaluates user input, converting an `IllegalArgumentException` into a usage error.
     static <T> T ifInvalid(Supplier<T> something) {
         try {
             return something.get();

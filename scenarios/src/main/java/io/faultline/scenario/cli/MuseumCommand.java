@@ -19,7 +19,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// `faultline museum`: public incidents as scenarios.
+/// Implements `faultline museum`, which lists, describes, runs and verifies the bundled scenarios
+/// that reproduce public incidents and bug reports.
 @Command(
         name = "museum",
         description =
@@ -38,7 +39,7 @@ final class MuseumCommand implements Runnable {
         }
     }
 
-    /// The same with the defects of programs.
+    /// The names of the incidents and of the bugs in real applications, for shell completion.
     static final class AllNames implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {

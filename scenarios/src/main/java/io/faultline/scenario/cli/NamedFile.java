@@ -11,20 +11,16 @@ import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// A file that was named on the command line. It may be one that is open already: `/dev/stdout`,
-/// `/dev/fd/3`, or a link to such. What was written to that, perhaps by others, stays.
-///
-/// @param path its name
+/// An output file given on the command line, which may refer to an open file descriptor such as
+/// `/dev/stdout` or `/dev/fd/3`, directly or through symlinks. A descriptor is appended to, so that
+/// earlier output survives; an ordinary file is replaced.
 record NamedFile(Path path) {
 
     private static final int MOST_LINKS = 40;
     private static final Pattern DESCRIPTORS =
             Pattern.compile("/proc/\\d+(/task/\\d+)?/fd|/dev/fd");
 
-    /// The one of two writers that writes to it already, if one does.
-    ///
-    /// @param out what writes to the standard output
-    /// @param err what writes to the standard error
+    /// Returns the writer of standard output or standard error, if the path refers to either.
     Optional<PrintWriter> writer(PrintWriter out, PrintWriter err) throws IOException {
         return switch (descriptor().orElse("")) {
             case "1" -> Optional.of(out);
@@ -46,8 +42,8 @@ record NamedFile(Path path) {
         }
     }
 
-    /// The number that the file is open under, if it is named by that. Links are followed one by
-    /// one, because the last one leads from the number to the file itself.
+    /// Returns the descriptor number that the path refers to, if any. Symlinks are followed one at
+    /// a time, because the last one leads from the descriptor to the underlying file.
     private Optional<String> descriptor() throws IOException {
         var file = path.toAbsolutePath();
         for (int link = 0; link < MOST_LINKS && file.getParent() != null; link++) {

@@ -16,7 +16,8 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
-/// `faultline open`: the page of a run or a campaign, in the user's browser.
+/// Implements `faultline open`, which finds the newest HTML report in a results directory and opens
+/// it in the user's browser.
 @Command(
         name = "open",
         description = {
@@ -66,7 +67,7 @@ final class OpenCommand implements Callable<Integer> {
         return Exit.OK;
     }
 
-    /// A page of the folder itself comes before those of folders in it.
+    /// Prefers a report in the directory itself to those in its subdirectories.
     private Optional<Path> page() {
         if (Files.isRegularFile(place)) {
             return Optional.of(place);

@@ -9,8 +9,8 @@ import picocli.CommandLine.Spec.Target;
 
 import java.nio.file.Path;
 
-/// Runs that another version of Faultline made: they go on in its model, which may differ from
-/// today's.
+/// The picocli mixin with `--mix-versions`. It guards against resuming or merging runs from another
+/// Faultline version, whose simulation model may differ, with an error or a warning.
 final class OtherVersions {
 
     @Option(
@@ -23,13 +23,13 @@ final class OtherVersions {
     @Spec(Target.MIXEE)
     private CommandSpec spec;
 
-    /// Before further runs are added to those in a folder.
+    /// Checks the versions of a directory's runs before more runs are added.
     void check(Path folder, MadeBy there) {
         check(folder, there, false);
     }
 
-    /// The runs of a release are accepted, unless they are of programs: their simulated host has
-    /// changed, and early releases did not record which build they ran.
+    /// Accepts runs from a release with a warning, unless they ran programs: the simulated host has
+    /// changed since, and early releases did not record the build that they ran.
     void check(Path folder, MadeBy there, boolean hasPrograms) {
         if (there.isAll(Version.text())) {
             return;

@@ -44,7 +44,8 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// All pages of the reference, each read off what it describes.
+/// Generates the pages of the reference manual (settings, faults, invariants, metrics, commands and
+/// so on) from the annotations and registries in the code, so that they stay current.
 public final class Pages {
 
     private static final List<Tag> PLACE =
@@ -52,7 +53,7 @@ public final class Pages {
 
     private Pages() {}
 
-    /// In the order in which they are listed. What they consist of is read when it is asked for.
+    /// Returns the pages in listing order. Their contents are generated lazily.
     public static List<Page> all() {
         var settings =
                 new SettingsText(Map.of(Selector.class, "nodes", Quorum.class, "protocol.quorum"))
@@ -212,7 +213,7 @@ public final class Pages {
                 .collect(joining(", "));
     }
 
-    /// What is observed of one part of the model stands together.
+    /// Groups the observations by the part of the model that emits them.
     private static List<Section> events() {
         var families = new LinkedHashMap<String, List<Class<?>>>();
         families.put("observations", records(Observed.class));
@@ -304,7 +305,7 @@ public final class Pages {
                         .toList());
     }
 
-    /// What a system does, and where: `raft.go, line 862`.
+    /// Formats a fact about a real system with links to its sources: `raft.go, line 862`.
     private static String fact(Preset.Fact fact) {
         return fact.what()
                 + fact.lines().stream()
@@ -329,7 +330,7 @@ public final class Pages {
                                 .toList()));
     }
 
-    /// Each folder of the catalogue has a section.
+    /// Lists the bundled scenarios, with one section per directory.
     private static List<Section> scenarios() {
         var folders = new LinkedHashMap<String, List<Source>>();
         Catalogue.load()

@@ -5,25 +5,26 @@ import io.faultline.report.chart.Figure;
 import java.lang.invoke.MethodHandles;
 import java.math.BigDecimal;
 
-/// Has a second processor load what `run` will need, while the first reads the command line.
+/// Speeds up the start of `faultline run` by initializing slow-loading classes on a background
+/// thread while the main thread parses the command line.
 ///
-/// It touches no class of the model or of scenarios: two threads that initialise classes which need
-/// each other can wait for each other for ever.
+/// It must not touch model or scenario classes: two threads that initialize mutually dependent
+/// classes can deadlock.
 final class Preloading {
 
     private Preloading() {}
 
-    /// Begins, if there is a processor for it.
+    /// Starts the background thread if there is a second processor.
     static void begin() {
         if (Runtime.getRuntime().availableProcessors() > 1) {
             Thread.ofPlatform().daemon().name("preloading").start(Preloading::load);
         }
     }
 
-    /// In the order in which it is needed.
+    /// Loads the classes in the order in which they are needed.
     private static void load() {
         try {
-            // Durations are read with it, and it begins by working out large powers of five.
+            // Parsing durations needs BigDecimal, whose initializer computes large powers of five.
             MethodHandles.lookup().ensureInitialized(BigDecimal.class);
             Figure.prepare();
         } catch (IllegalAccessException | RuntimeException | Error _) {

@@ -8,11 +8,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The first scenario for a preset: its usual [Deployment] with clients, short pauses, a crash and,
-/// if there are several zones, the loss of one.
+/// Generates the YAML of the starter scenario for `faultline init --like PRESET`: the real system's
+/// typical [Deployment] with client load, short pauses, a crash and, with several zones, a zone
+/// outage.
 record PresetScenario(FirstScenario size, String preset, Deployment deployment) {
 
-    /// Pauses have the start of the run to themselves, so that none coincides with an outage.
+    /// Pauses are confined to this initial period, so that none coincides with an outage.
     private static final Duration PAUSES = Duration.ofMinutes(2);
 
     private static final Duration FIRST_OUTAGE = PAUSES.plusSeconds(30);

@@ -11,18 +11,18 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/// What a command says beside its result, on the standard error: shared by the commands that take
-/// their time.
+/// The picocli mixin with `--progress` and `--quiet`, shared by long-running commands. It controls
+/// the progress display and the hints on standard error.
 final class ProgressOptions {
 
-    /// How progress may be asked for.
+    /// The values of `--progress`.
     enum Form {
         AUTO,
         PLAIN,
         JSON,
         NONE;
 
-        /// As it is written on the command line, for messages and completion.
+        /// Returns the command-line spelling, for messages and completion.
         @Override
         public String toString() {
             return name().toLowerCase(Locale.ROOT);
@@ -68,10 +68,7 @@ final class ProgressOptions {
         }
     }
 
-    /// Prints what can be done next.
-    ///
-    /// @param command the name of a command
-    /// @param arguments what it is to be given
+    /// Prints a suggested follow-up command.
     void next(String command, String arguments) throws IOException {
         var line = "./faultline " + command + " " + arguments;
         hint(command + ": " + Launcher.in(Path.of(""), line));

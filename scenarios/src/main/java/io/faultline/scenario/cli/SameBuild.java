@@ -9,8 +9,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/// Keeps the runs of different builds of the user's code out of one campaign: a seed that was clean
-/// for one build says nothing about another.
+/// Ensures that all runs of a search or sweep use the same build of the user's code, because a seed
+/// that passes on one build says nothing about another. It compares [BuildManifest]s before runs
+/// are resumed or merged, and again at the end.
 final class SameBuild {
 
     private final List<Scenario> scenarios;
@@ -31,7 +32,7 @@ final class SameBuild {
         return scenarios.stream().anyMatch(scenario -> scenario.programs().isPresent());
     }
 
-    /// Refuses the runs in a directory if they are of another build.
+    /// Rejects the runs in a directory if they come from another build.
     void check(Path results) throws IOException {
         var stored = BuildManifest.in(results);
         var changes = stored.flatMap(it -> it.changesIn(atStart));

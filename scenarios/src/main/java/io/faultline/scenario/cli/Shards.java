@@ -13,8 +13,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// How a campaign is spread over machines that know nothing of each other: shared by the commands
-/// whose runs do not depend on what the others found.
+/// The picocli mixin with `--shard I/N` and `--merge`, which split a campaign's seeds across
+/// independent machines, such as CI jobs, and combine their results. It is unrelated to the data
+/// shards of a simulated system.
 final class Shards {
 
     @Option(
@@ -34,7 +35,7 @@ final class Shards {
                         + " runs; may be repeated.")
     private List<Path> merged = new ArrayList<>();
 
-    /// Those of some seeds that this machine runs.
+    /// Returns the subset of the seeds that this machine runs.
     Seeds part(Seeds all) {
         if (shard == null) {
             return all;
@@ -45,14 +46,14 @@ final class Shards {
                 return all.part(Integer.parseInt(parts[0]), Integer.parseInt(parts[1]));
             }
         } catch (IllegalArgumentException e) {
-            // Said below.
+            // Reported below.
         }
         throw new Misuse("--shard must be I/N with I from 1 to N, as in 1/4; got '" + shard + "'");
     }
 
-    /// Begins a campaign, or goes on with it, with the runs from the other folders.
+    /// Starts or resumes a campaign, and imports the runs of the `--merge` directories.
     ///
-    /// @param plan all that the runs depend on, but for their seeds
+    /// @param plan everything that the runs depend on, except their seeds
     RunLog open(CampaignOptions campaigns, CampaignFolder folder, String plan) throws IOException {
         check(folder.path());
         for (var path : merged) {
@@ -75,7 +76,7 @@ final class Shards {
         }
     }
 
-    /// Before what is there is discarded.
+    /// Validates the `--merge` directories before the output directory is cleared.
     private void check(Path results) throws IOException {
         for (var path : merged) {
             if (!Files.exists(path)) {

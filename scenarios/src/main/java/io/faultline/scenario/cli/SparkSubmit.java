@@ -14,30 +14,30 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Has Apache Spark start this program anew, with the classes, the settings and the options that
-/// Spark needs.
+/// Relaunches the current Faultline command through `spark-submit`, so that it runs as a Spark
+/// driver with Spark's class path and configuration.
 ///
-/// @param master the address of the cluster; that of Spark's settings if left out
+/// @param master the URL of the cluster; if empty, Spark's configuration supplies it
 record SparkSubmit(Optional<String> master) {
 
-    /// What it is called on the command line.
+    /// The value of `--engine` that selects Spark.
     static final String ENGINE = "spark";
 
-    /// This program with the engine, but without Spark.
+    /// The jar with Faultline and its Spark engine, but without Spark itself.
     private static final String JAR = "faultline-spark.jar";
 
     private static final int MEGABYTE = 1 << 20;
 
-    /// Whether it has started this program, so that Spark's classes are there.
+    /// Whether the relaunch has already happened, so that Spark's classes are available.
     static boolean isOver() {
         return SparkSubmit.class.getClassLoader().getResource("org/apache/spark/SparkContext.class")
                 != null;
     }
 
-    /// Runs a command of this program. What it prints is seen as if this program printed it.
+    /// Runs a Faultline command in the child process, which inherits the standard streams.
     ///
     /// @return its exit code
-    /// @throws IllegalArgumentException if something is missing for that
+    /// @throws IllegalArgumentException if Spark or the jar is missing
     int run(List<String> arguments) throws IOException {
         var command = command(jar());
         command.addAll(arguments);
@@ -54,8 +54,8 @@ record SparkSubmit(Optional<String> master) {
         }
     }
 
-    /// Who presses Ctrl-C at a terminal interrupts both programs. The other one writes what there
-    /// is then, and this one waits for it.
+    /// Waits for the child. Ctrl-C reaches both processes, so this one ignores it while the child
+    /// writes its partial results.
     private static int exitCode(Process process) {
         Signals.handle("INT", () -> {});
         Signals.handle("TERM", process::destroy);
@@ -84,7 +84,7 @@ record SparkSubmit(Optional<String> master) {
         return command;
     }
 
-    /// What the start script has found out, and what the manifest of the program has otherwise.
+    /// Returns the JVM options that the launcher script and the jar's manifest normally supply.
     private static String options() {
         return Stream.concat(
                         Stream.of(
@@ -96,7 +96,7 @@ record SparkSubmit(Optional<String> master) {
                 .collect(Collectors.joining(" "));
     }
 
-    /// This program itself, beside it where it is installed, or where the build has made it.
+    /// Finds the jar: the running one, or one in the installation or the build output.
     private static Path jar() throws IOException {
         var home = Path.of(System.getProperty(Launcher.HOME, "")).toAbsolutePath();
         return Stream.of(

@@ -14,22 +14,22 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// The file that makes later starts faster: the JVM stores the classes that a run needs in it,
-/// loaded and linked.
+/// Manages the JVM's ahead-of-time (AOT) cache, which speeds up later starts of Faultline by
+/// storing the classes that a run needs, already loaded and linked.
 ///
-/// Another process makes it, after the first run or search, so that no run waits for it. The script
-/// that starts this program names the file after the build and hands it to the JVM, which ignores a
-/// file that was made by another JVM.
+/// A background process creates it with a training run after the first run or search, so that no
+/// run waits for it. The launcher script names the file after the build and passes it to the JVM,
+/// which ignores a cache from another JVM.
 ///
-/// @param file the cache itself
-/// @param jar this program
+/// @param file the cache file
+/// @param jar Faultline's jar
 record StartCache(Path file, Path jar) {
 
     private static final String FILE = "faultline.cache";
     private static final String REHEARSAL = "faultline.rehearsal";
     private static final String SCENARIO = "three-regions";
 
-    /// Only checked, so that the rehearsal needs no worker JVM.
+    /// Only validated, so that the training run needs no worker JVM.
     private static final String PROGRAMS =
             """
             apiVersion: faultline/v2
@@ -42,8 +42,7 @@ record StartCache(Path file, Path jar) {
             """
                     .formatted(Main.class.getName());
 
-    /// The one that this program is to have, if it is to have one. On a build server it would not
-    /// be there the next time.
+    /// Returns the configured cache, if any. CI gets none, since it would not survive the job.
     static Optional<StartCache> ours() {
         var file = System.getProperty(FILE, "");
         var jar = System.getProperty("java.class.path");
@@ -57,8 +56,7 @@ record StartCache(Path file, Path jar) {
         return Boolean.getBoolean(REHEARSAL);
     }
 
-    /// Runs what most people run first, a scenario from a file and a search, and leaves nothing
-    /// behind.
+    /// Performs the training run: runs, checks and searches a scenario in a temporary directory.
     static int rehearse() {
         try {
             var folder = Files.createTempDirectory("faultline-");
@@ -91,10 +89,10 @@ record StartCache(Path file, Path jar) {
         }
     }
 
-    /// Has the cache made unless that was tried before with the same JVM and the same jar. A cache
-    /// that cannot be made is none: programs start without it, too.
+    /// Starts creating the cache, unless that was already tried with the same JVM and jar. Errors
+    /// are ignored, because the cache is optional.
     ///
-    /// @return the process that makes it
+    /// @return the process that creates it
     Optional<Process> renew() {
         try {
             var made = file.resolveSibling(file.getFileName() + ".for");
@@ -129,9 +127,9 @@ record StartCache(Path file, Path jar) {
                 Files.getLastModifiedTime(jar).toString());
     }
 
-    /// The cache also says which methods were compiled, and at which level. A later JVM compiles
-    /// these at once, at that level. At level 2 they count their calls, so that the second compiler
-    /// takes over those that a long run needs; at level 1 they would stay slow for good.
+    /// The cache also records which methods were compiled at which tier, and a later JVM compiles
+    /// them at that tier at once. Tier 2 keeps invocation counters, so C2 can still recompile hot
+    /// methods in a long run; at tier 1 they would stay slow permanently.
     private ProcessBuilder rehearsal() {
         var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         return new ProcessBuilder(

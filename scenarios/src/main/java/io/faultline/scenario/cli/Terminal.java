@@ -4,27 +4,26 @@ import picocli.CommandLine.Help.Ansi;
 
 import java.util.Map;
 
-/// What may be written for those who look at a terminal.
+/// Detects the capabilities of the user's terminal: whether colours and in-place progress lines can
+/// be used, and whether Faultline is running in CI.
 ///
-/// @param environment the variables of the environment, which say what it can do
+/// @param environment the environment variables, of which `TERM` and `CI` are read
 record Terminal(Map<String, String> environment) {
 
-    /// The system property that says whether the standard error is one.
+    /// The system property that specifies whether standard error is a terminal.
     static final String PROPERTY = "faultline.terminal";
 
-    /// The one that this program runs in.
+    /// The terminal of this process.
     static final Terminal OURS = new Terminal(System.getenv());
 
-    /// Whether a line of the standard error can be written over. Java cannot tell whether it is a
-    /// terminal; the script that starts this program can, and says so. Without it, all of input and
-    /// output has to be one. A build server that lends programs a terminal keeps all that is
-    /// written to it.
+    /// Whether a line on standard error can be redrawn. Java cannot tell whether that stream is a
+    /// terminal, so the launcher script passes a property; without it, the console decides. CI is
+    /// excluded because it logs every redraw even when it provides a terminal.
     boolean rewrites() {
         return isTerminal() && !isDumb() && !isBuildServer();
     }
 
-    /// Whether the standard output is seen as soon as it is written. On its way through another
-    /// program, such as `tee`, it may be late.
+    /// Whether standard output is displayed immediately. A pipe, such as to `tee`, may delay it.
     static boolean showsOutput() {
         var console = System.console();
         return console != null && console.isTerminal();
@@ -44,7 +43,7 @@ record Terminal(Map<String, String> environment) {
         return "dumb".equals(environment.get("TERM"));
     }
 
-    /// Whether a build server runs this program, as most of them say.
+    /// Whether this is a CI job, according to the conventional `CI` variable.
     boolean isBuildServer() {
         var said = environment.getOrDefault("CI", "");
         return !said.isEmpty() && !said.equalsIgnoreCase("false");

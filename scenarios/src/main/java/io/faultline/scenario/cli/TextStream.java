@@ -9,8 +9,8 @@ import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 
-/// Sends text in UTF-8 to a writer as it comes, without keeping it. Closing it leaves the writer
-/// open.
+/// An `OutputStream` adapter that decodes UTF-8 incrementally and forwards the characters to a
+/// `Writer`. Closing it leaves the writer open.
 final class TextStream extends OutputStream {
 
     private static final int SIZE = 1 << 13;
@@ -43,7 +43,7 @@ final class TextStream extends OutputStream {
         }
     }
 
-    /// A character whose last bytes are still to come waits for them.
+    /// Keeps an incomplete multi-byte character in the buffer until its remaining bytes arrive.
     private void decode() throws IOException {
         decoder.decode(bytes.flip(), characters.clear(), false);
         bytes.compact();

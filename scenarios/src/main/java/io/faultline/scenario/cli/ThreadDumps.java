@@ -8,7 +8,7 @@ import io.faultline.scenario.execution.ThreadDump;
 
 import java.io.PrintWriter;
 
-/// Formats a thread dump as text, similar to `jstack`, or as JSON.
+/// Formats a thread dump of all simulated hosts as text, similar to `jstack`, or as JSON.
 final class ThreadDumps {
 
     private ThreadDumps() {}

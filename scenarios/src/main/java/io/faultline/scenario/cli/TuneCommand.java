@@ -30,7 +30,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/// `faultline tune`: the settings that reach a goal at the least cost.
+/// Implements `faultline tune`, which searches combinations of settings, such as detector timeouts,
+/// for the cheapest one that meets the goals, then compares it with the current settings on fresh
+/// seeds.
 @Command(
         name = "tune",
         description = {

@@ -18,7 +18,8 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.util.concurrent.Callable;
 
-/// `faultline upgrade`: a scenario file of an older version as one of the newest.
+/// Implements `faultline upgrade`, which converts a scenario file from an older format version to
+/// the newest while preserving its verdicts, comments and key order.
 @Command(
         name = "upgrade",
         description = {

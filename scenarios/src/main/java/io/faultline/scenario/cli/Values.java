@@ -11,7 +11,8 @@ import picocli.CommandLine.TypeConversionException;
 import java.time.Duration;
 import java.util.function.Function;
 
-/// How values of options are read. They are written as in scenario files.
+/// The picocli converters for option values (durations, percentages and seeds), which use the same
+/// syntax as scenario files.
 abstract class Values<T> implements ITypeConverter<T> {
 
     private final Function<String, T> reader;
@@ -29,14 +30,14 @@ abstract class Values<T> implements ITypeConverter<T> {
         }
     }
 
-    /// A span of time: `90s`, `10m`.
+    /// A duration: `90s`, `10m`.
     static final class Length extends Values<Duration> {
         Length() {
             super(Durations::parse);
         }
     }
 
-    /// How long something may take: a span of time, and not none, in which nothing could be done.
+    /// A time budget: a duration other than zero.
     static final class TimeBudget extends Values<Duration> {
         TimeBudget() {
             super(text -> {
@@ -50,7 +51,7 @@ abstract class Values<T> implements ITypeConverter<T> {
         }
     }
 
-    /// A share: `5%`.
+    /// A percentage: `5%`.
     static final class Share extends Values<Probability> {
         Share() {
             super(Percentages::parse);

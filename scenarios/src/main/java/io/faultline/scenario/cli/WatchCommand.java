@@ -19,7 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
-/// `faultline watch`: a page that runs a scenario as it is saved.
+/// Implements `faultline watch`, which reruns a scenario whenever its file is saved and serves the
+/// latest HTML report to the browser from a local port.
 @Command(
         name = "watch",
         description = {
@@ -33,7 +34,7 @@ final class WatchCommand implements Callable<Integer> {
 
     private static final Duration GLANCE = Duration.ofMillis(100);
 
-    /// How long an end may take.
+    /// The time allowed for cleanup after Ctrl-C.
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
     private static final int MOST_PORTS = 65_535;
@@ -100,7 +101,7 @@ final class WatchCommand implements Callable<Integer> {
         out.flush();
     }
 
-    /// What is named has to be there: later it may be gone for a while.
+    /// Requires the file to exist at the start; later it may disappear temporarily.
     private Subject subject() {
         source.source();
         if (Catalogue.load().names().contains(source.name())) {

@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Describes the files that commands write. What they have is decided by the code that writes them,
-/// so their fields are listed in a resource; the build compares it with files that were written.
+/// Loads the reference page that documents Faultline's output files and their fields. The page is a
+/// Markdown resource rather than generated; the build compares it with files actually written.
 final class WrittenFiles {
 
     private static final String RESOURCE = "/reference/files.md";
