@@ -82,7 +82,7 @@ public final class AssertionCalls {
             }
             return false;
         } catch (IOException e) {
-            return false; // A class that is loaded from it says so.
+            return false; // Loading a class from the jar reports the error.
         }
     }
 

@@ -40,7 +40,7 @@ public record MainClass(String name, List<Path> places) {
             return Optional.ofNullable(jar.getManifest())
                     .map(it -> it.getMainAttributes().getValue(Attributes.Name.MAIN_CLASS));
         } catch (IOException e) {
-            return Optional.empty(); // It is a folder, or something is said of it.
+            return Optional.empty(); // A directory, or an invalid jar that is reported elsewhere.
         }
     }
 
@@ -131,7 +131,7 @@ public record MainClass(String name, List<Path> places) {
                 return Optional.empty();
             }
             var connection = place.openConnection();
-            connection.setUseCaches(false); // Another thread would close a jar that both have.
+            connection.setUseCaches(false); // Another thread could close a cached jar.
             try (var in = connection.getInputStream()) {
                 return Optional.of(in.readAllBytes());
             }
@@ -167,7 +167,7 @@ public record MainClass(String name, List<Path> places) {
         try (var jar = new JarFile(place.toFile())) {
             return jar.stream().map(Object::toString).toList().stream();
         } catch (IOException e) {
-            return Stream.empty(); // which is said of the jar
+            return Stream.empty(); // The invalid jar is reported elsewhere.
         }
     }
 }

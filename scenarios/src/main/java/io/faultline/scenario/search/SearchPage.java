@@ -375,7 +375,7 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
         long known = -1;
         for (long runs : milestones(report.summary().runs())) {
             if (ways(runs) + meetings(runs) == known && runs < report.summary().runs()) {
-                continue; // Nothing came since the row above.
+                continue; // No new finding since the previous row.
             }
             known = ways(runs) + meetings(runs);
             html.raw("<tr>");

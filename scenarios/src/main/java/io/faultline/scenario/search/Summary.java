@@ -21,20 +21,22 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What is known of many runs together. Summaries merge in any order and grouping, so parts of a
-/// campaign may be summed up wherever they are made.
+/// The aggregated results of many runs: exit codes, failure groups, coverage and metrics. Summaries
+/// merge in any order and grouping, so the parts of a campaign can be aggregated separately and
+/// combined later.
 ///
-/// @param exitCodes how many runs ended with each exit code
+/// @param exitCodes the number of runs with each exit code
 /// @param groups the runs that are not clean, by signature
-/// @param found what else went wrong, of which the scenario says nothing, by name
-/// @param coverage which faults and phases were hit together, in how many runs
-/// @param measurements what the metrics found in all runs together, by name
-/// @param spreads how the metrics vary from run to run, by name
-/// @param vacuous how many runs were inconclusive only because of what they did not exercise
-/// @param twice how many runs were made twice and compared
-/// @param fingerprints those of the runs, of which two say that not all are alike; no more are kept
-/// @param assertions how many runs satisfied the assertions that are left to a search
-/// @param impact what the faults cost, in the runs that recorded it
+/// @param found the findings that no expectation of the scenario covers, by name
+/// @param coverage the number of runs in which each fault kind overlapped each recovery phase
+/// @param measurements the metrics pooled over all runs, by name
+/// @param spreads the distribution of each metric across runs, by name
+/// @param vacuous the number of runs that were inconclusive only because they did not exercise a
+///   check
+/// @param twice the number of runs that were executed twice to check determinism
+/// @param fingerprints at most two distinct run fingerprints, enough to show that the runs differ
+/// @param assertions the number of runs that satisfied each assertion that is checked per search
+/// @param impact the impact of the faults, in the runs that recorded it
 public record Summary(
         SortedMap<Integer, Long> exitCodes,
         SortedMap<String, Group> groups,
@@ -50,7 +52,7 @@ public record Summary(
 
     private static final int MOST_FINGERPRINTS = 2;
 
-    /// No runs.
+    /// The summary of no runs.
     public static final Summary EMPTY =
             new Summary(
                     new TreeMap<>(),
@@ -65,13 +67,13 @@ public record Summary(
                     SearchAssertions.NONE,
                     ImpactDistribution.EMPTY);
 
-    /// Runs with one signature.
+    /// The runs with one signature, represented by the run with the lowest seed.
     ///
-    /// @param count how many they are
+    /// @param count the number of runs
     /// @param exitCode the exit code of the run with the lowest seed
     /// @param seed the lowest seed
     /// @param fingerprint the fingerprint of that run
-    /// @param findings what was found in that run, by judgement
+    /// @param findings the findings of that run, by check
     public record Group(
             long count,
             int exitCode,
@@ -94,11 +96,11 @@ public record Summary(
         }
     }
 
-    /// What was found in some runs.
+    /// The occurrences of one finding.
     ///
-    /// @param count how many they are
-    /// @param seed the lowest seed
-    /// @param sentence what happened in that run
+    /// @param count the number of runs with the finding
+    /// @param seed the lowest seed among them
+    /// @param sentence the description of the finding in that run
     public record Seen(long count, long seed, String sentence) {
 
         Seen merge(Seen other) {
@@ -148,7 +150,7 @@ public record Summary(
                         .orElse(ImpactDistribution.EMPTY));
     }
 
-    /// The summary of the runs of both.
+    /// Combines this summary with another.
     public Summary merge(Summary other) {
         var exitCodes = new TreeMap<>(this.exitCodes);
         other.exitCodes.forEach((code, count) -> exitCodes.merge(code, count, Long::sum));
@@ -178,15 +180,14 @@ public record Summary(
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /// Whether there are several runs, and each is like the others to the nanosecond: their seeds
-    /// make no difference.
+    /// Whether there are several runs and all have the same fingerprint, so the seed has no effect.
     public boolean isOneRun() {
         return runs() > 1
                 && fingerprints.size() == 1
                 && !fingerprints.first().equals(RunRecord.NOTHING);
     }
 
-    /// The same, but nothing is known of what metrics found.
+    /// A copy without measurements.
     Summary withoutMeasurements() {
         var nothing = new LinkedHashMap<>();
         return Changed.in(
@@ -199,7 +200,7 @@ public record Summary(
                 ImpactDistribution.EMPTY);
     }
 
-    /// The same with what metrics found in further runs that are counted already.
+    /// A copy that also has the measurements of further runs, which must already be counted.
     Summary withMeasurementsOf(List<Summary> others) {
         var all = new ArrayList<>(List.of(this));
         all.addAll(others);
@@ -249,7 +250,7 @@ public record Summary(
         return assertions.unsatisfied().isEmpty() ? ofRuns : RunRecord.worse(ofRuns, 2);
     }
 
-    /// The exit code of all runs together if a run may prove nothing; 2 if there were none.
+    /// The combined exit code if vacuous runs are allowed; 2 if there were no runs.
     public int exitCodeAllowingVacuous() {
         return exitCodes.keySet().stream()
                 .map(code -> code == 2 && runs(2) == vacuous ? 0 : code)

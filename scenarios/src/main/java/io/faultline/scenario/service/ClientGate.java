@@ -10,11 +10,12 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/// Admits clients to one start of a native server.
+/// A socket filter in front of a real native server, such as PostgreSQL, that controls how client
+/// connections reach the server. One instance serves one start of the server.
 ///
 /// Programs start together with their services, so at the first start the port is open at once, as
 /// with socket activation, and connections wait until the server is first idle. Each connection
-/// then passes through a [Login], and may be tapped.
+/// then passes through a [Login], and may be tapped to record its transactions.
 final class ClientGate implements SocketFilter {
     private static final int SOL_SOCKET = 1;
     private static final int SO_REUSEADDR = 2;

@@ -8,7 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// A member of an etcd cluster.
+/// Configures and starts a real etcd server as one member of a cluster on simulated hosts, and
+/// defines the log lines that identify the leader.
 final class EtcdLaunch extends NativeServer {
     EtcdLaunch() {
         super(

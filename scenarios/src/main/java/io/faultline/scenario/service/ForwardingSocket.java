@@ -3,7 +3,8 @@ package io.faultline.scenario.service;
 import io.faultline.jdk.Address;
 import io.faultline.jdk.TcpCalls;
 
-/// A TCP socket that passes every call to another, unless a subclass overrides it.
+/// A base class for decorators of a simulated TCP socket: forwards every call to a delegate unless
+/// a subclass overrides it.
 abstract class ForwardingSocket implements TcpCalls {
     private Runnable watcher = () -> {};
     private TcpCalls socket;
@@ -12,7 +13,7 @@ abstract class ForwardingSocket implements TcpCalls {
         this.socket = socket;
     }
 
-    /// Passes the calls to another socket from now on.
+    /// Closes the delegate and forwards all further calls to another socket.
     final void replace(TcpCalls other) {
         socket.close();
         socket = other;

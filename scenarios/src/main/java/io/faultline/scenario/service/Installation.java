@@ -4,12 +4,12 @@ import io.faultline.report.text.ShellWords;
 
 import java.nio.file.Path;
 
-/// A build of a native server on this machine.
+/// An installed build of a native server, such as PostgreSQL or Redis, on the real machine.
 ///
-/// @param executable in its real directory
+/// @param executable the server's executable, with links in its directory resolved
 /// @param product such as `PostgreSQL` or `Valkey`
 public record Installation(Path executable, String product, String version) {
-    /// The directory that holds its programs, libraries and data files.
+    /// The installation's root directory, which holds its programs, libraries and data files.
     public Path home() {
         var directory = executable.getParent();
         boolean isBin = directory.endsWith("bin") || directory.endsWith("sbin");
@@ -18,7 +18,7 @@ public record Installation(Path executable, String product, String version) {
                 : directory;
     }
 
-    /// Whether its version is a given one, or begins with its numbers.
+    /// Whether the version equals, or starts with, the given components, such as `17` or `8.0`.
     public boolean is(String wanted) {
         return (version + ".").startsWith(wanted + ".");
     }
@@ -27,7 +27,7 @@ public record Installation(Path executable, String product, String version) {
         return Integer.parseInt(version.substring(0, version.indexOf('.')));
     }
 
-    /// Another of its programs, quoted for a shell.
+    /// The path of another executable of this installation, quoted for a shell.
     String tool(String name) {
         return ShellWords.quoted(executable.resolveSibling(name).toString());
     }

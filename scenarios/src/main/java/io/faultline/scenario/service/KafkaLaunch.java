@@ -7,7 +7,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// The settings of a Kafka broker. `docs/guide/services.md` gives the reason for each one.
+/// Generates the main class, arguments and `server.properties` for one Kafka broker (KRaft mode) of
+/// a simulated `kafka` service. `docs/guide/services.md` gives the reason for each setting.
 final class KafkaLaunch {
 
     private static final String FILE = "server.properties";

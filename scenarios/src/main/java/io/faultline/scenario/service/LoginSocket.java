@@ -7,8 +7,9 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
 
-/// The server's end of a client's connection. The server reads the first messages only after a
-/// [Login] has seen them.
+/// Wraps the server's end of a client connection to a real database server. Passes the first
+/// messages through a [Login], and withholds them from the server until the [Provisioner] has
+/// created the requested user or database.
 final class LoginSocket extends ForwardingSocket {
     private final Login login;
     private final Provisioner provisioner;

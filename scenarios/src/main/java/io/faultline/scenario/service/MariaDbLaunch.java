@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// MariaDB.
+/// Configures, initialises and starts a real MariaDB server on a simulated host. Authentication is
+/// disabled, and [MariaDbLogin] creates databases on demand.
 final class MariaDbLaunch extends NativeServer {
     MariaDbLaunch() {
         super(
@@ -47,7 +48,7 @@ final class MariaDbLaunch extends NativeServer {
                 installation, settings, "--no-defaults", "--basedir=" + installation.home());
     }
 
-    /// Does what `mariadb-install-db` does, which needs tools from other packages.
+    /// Reimplements `mariadb-install-db`, because that script needs tools from other packages.
     @Override
     Optional<String> setup(
             Installation installation, Map<String, String> settings, boolean hasInitScript) {

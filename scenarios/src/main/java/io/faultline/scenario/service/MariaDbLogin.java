@@ -6,8 +6,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 
-/// Creates the database that a client's handshake response names. The packets are those of
-/// "Client/Server Protocol" in MariaDB's documentation.
+/// Parses a MariaDB client's handshake response and has the requested database created before the
+/// login proceeds. The packets are specified in "Client/Server Protocol" in MariaDB's
+/// documentation.
 final class MariaDbLogin implements Login {
     private static final int HEADER = 4;
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A standalone MongoDB server.
+/// Configures and starts a real standalone MongoDB server (`mongod`) on a simulated host.
 final class MongoDbLaunch extends NativeServer {
     MongoDbLaunch() {
         super(

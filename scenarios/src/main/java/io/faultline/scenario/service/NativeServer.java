@@ -17,8 +17,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// How a server that is a Linux program is found, initialised and started. `docs/guide/services.md`
-/// gives the reason for each setting.
+/// The base class for backing services that run as real Linux executables in the simulation, such
+/// as PostgreSQL, Redis or etcd. A subclass defines where the server is installed from, its default
+/// settings and command line, and its scripts for initialisation, crash repair and joining a
+/// cluster. `docs/guide/services.md` gives the reason for each setting.
 public abstract class NativeServer {
     /// Where every service keeps its data.
     public static final String DATA = "/data";
@@ -48,7 +50,7 @@ public abstract class NativeServer {
 
     /// One host of a service.
     ///
-    /// @param hosts all of them; the first begins as the primary
+    /// @param hosts all hosts of the service; the first starts as the primary
     public record Member(String host, List<String> hosts) {
 
         boolean isAlone() {
@@ -68,7 +70,7 @@ public abstract class NativeServer {
         return origin;
     }
 
-    /// The settings in which it differs from a default installation.
+    /// The settings that differ from a default installation.
     ///
     /// @param hosts all hosts of the service
     abstract Map<String, String> defaults(
@@ -92,7 +94,7 @@ public abstract class NativeServer {
         return Optional.empty();
     }
 
-    /// How the log shows which member of a cluster accepts writes, by the name of that role.
+    /// The name of the role that accepts writes, and the log patterns that identify its holder.
     public Optional<Map.Entry<String, RoleRule>> role() {
         return Optional.empty();
     }
@@ -110,7 +112,7 @@ public abstract class NativeServer {
                                 until.map("/%s/"::formatted))));
     }
 
-    /// Its configuration files, by absolute name.
+    /// The server's configuration files, by absolute path.
     Map<String, String> files(Map<String, String> settings, Member member) {
         return Map.of();
     }
@@ -119,12 +121,12 @@ public abstract class NativeServer {
         return NativeLaunch.SIGTERM;
     }
 
-    /// Makes a new connection's login succeed, whatever its names.
+    /// Creates the interceptor that lets a new connection log in with any user and database.
     Login login(Map<String, String> settings) {
         return Login.UNCHANGED;
     }
 
-    /// Has a client's connection report its transactions, if Faultline can read the protocol.
+    /// Wraps a client connection to record its transactions, if Faultline can parse the protocol.
     TcpCalls tapped(TcpCalls socket, Sockets network, RequestLog log) {
         return socket;
     }
@@ -184,7 +186,7 @@ public abstract class NativeServer {
                 List.of());
     }
 
-    /// A command that follows some scripts.
+    /// A command that runs some shell scripts and then execs the server.
     private static NativeCommand after(
             Stream<String> scripts,
             Installation installation,

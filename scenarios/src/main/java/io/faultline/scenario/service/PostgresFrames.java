@@ -3,10 +3,11 @@ package io.faultline.scenario.service;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 
-/// Splits one direction of a connection into the messages of PostgreSQL's protocol.
+/// An incremental parser that splits one direction of a TCP stream into the messages of
+/// PostgreSQL's wire protocol. Used by [PostgresTap] to record transactions.
 final class PostgresFrames {
 
-    /// Only so many bytes of a message's body are kept.
+    /// Message bodies are truncated to this many bytes.
     private static final int KEPT = 64 << 10;
 
     private static final int PROTOCOL = 3;
@@ -21,7 +22,7 @@ final class PostgresFrames {
     private final ByteBuffer header = ByteBuffer.allocate(1 + Integer.BYTES);
     private final ByteArrayOutputStream body = new ByteArrayOutputStream();
 
-    /// Whether the messages have no type yet, as those of a client up to its startup message.
+    /// Whether messages still lack a type byte, as a client's do up to its startup message.
     private boolean isStarting;
 
     private int missing;
@@ -43,12 +44,12 @@ final class PostgresFrames {
         return new PostgresFrames(reader, () -> {}, false);
     }
 
-    /// The next byte is the answer to a request for encryption.
+    /// Skips the next byte, which is the server's response to a request for encryption.
     void skipByte() {
         skipsByte = true;
     }
 
-    /// @throws IllegalArgumentException if the bytes are encrypted or no messages
+    /// @throws IllegalArgumentException if the bytes are encrypted or malformed
     void add(byte[] bytes, int offset, int length) {
         var rest = ByteBuffer.wrap(bytes, offset, length);
         if (skipsByte && rest.get() != 'N') {

@@ -15,7 +15,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/// PostgreSQL.
+/// Configures, initialises (`initdb`) and starts a real PostgreSQL server on a simulated host. With
+/// several hosts, the first is the primary and the others are streaming standbys.
 final class PostgresLaunch extends NativeServer {
     /// The first release with `recovery_init_sync_method`, and the first with `STRATEGY`.
     private static final int SYNCFS = 14;

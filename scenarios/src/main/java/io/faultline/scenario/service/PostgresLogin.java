@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Creates the role and the database that a client's startup message names. The messages are those
-/// of chapter "Frontend/Backend Protocol" in PostgreSQL's manual.
+/// Parses a PostgreSQL client's startup message and has the requested role and database created
+/// before the login proceeds. The messages are specified in the chapter "Frontend/Backend Protocol"
+/// of PostgreSQL's manual.
 final class PostgresLogin implements Login {
     /// Copies of `template1` in the data directory. Renaming one is much faster than a new copy.
     static final List<String> SPARES =
@@ -25,8 +26,8 @@ final class PostgresLogin implements Login {
     /// `MAX_STARTUP_PACKET_LENGTH`.
     private static final int LONGEST = 10_000;
 
-    /// The classes of SQLSTATE that say that a name exists, or does not, and the error of a
-    /// standby, which gets its names from the primary.
+    /// SQLSTATE prefixes to ignore: a name already exists or does not exist, or the server is a
+    /// read-only standby, which gets its roles and databases from the primary.
     private static final List<String> HARMLESS = List.of("42", "3D", "25006");
 
     @Override

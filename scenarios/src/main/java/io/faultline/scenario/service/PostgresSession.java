@@ -14,9 +14,10 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.function.Consumer;
 
-/// Pairs the statements of one connection with the server's answers, and groups them into
-/// transactions. The messages are those of chapter "Frontend/Backend Protocol" in PostgreSQL's
-/// manual, with simple and extended queries.
+/// Reconstructs the SQL transactions of one PostgreSQL connection from its wire messages: pairs
+/// each statement with the server's response, and logs each transaction when it ends. Supports
+/// simple and extended queries, as in the chapter "Frontend/Backend Protocol" of PostgreSQL's
+/// manual.
 final class PostgresSession {
 
     private static final int MOST_STATEMENTS = 1000;
@@ -28,7 +29,7 @@ final class PostgresSession {
         SYNC
     }
 
-    /// @param formats those of the columns of its result
+    /// @param formats the format codes of the result columns
     private record Request(Kind kind, String text, List<String> parameters, List<Integer> formats) {
         static final Request SYNC = new Request(Kind.SYNC, "", List.of(), List.of());
         static final Request UNKNOWN = new Request(Kind.EXTENDED, "", List.of(), List.of());

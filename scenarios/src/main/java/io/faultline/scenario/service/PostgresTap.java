@@ -7,8 +7,8 @@ import io.faultline.kernel.entity.Kronos;
 
 import java.nio.BufferUnderflowException;
 
-/// The server's end of a connection to PostgreSQL. It shows all bytes to a [PostgresSession], and
-/// changes none.
+/// A passive tap on the server's end of a PostgreSQL connection. Copies the traffic in both
+/// directions to a [PostgresSession], which records the transactions, and changes no bytes.
 final class PostgresTap extends ForwardingSocket {
 
     private final PostgresSession session;

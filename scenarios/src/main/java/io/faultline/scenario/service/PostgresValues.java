@@ -7,7 +7,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
 
-/// Reads the fields of PostgreSQL's messages as text. A message may have been truncated.
+/// Decodes the fields of PostgreSQL wire protocol messages (strings, parameters and row values) as
+/// text for the transaction log. Tolerates truncated messages.
 final class PostgresValues {
 
     private static final int LONGEST = 2000;
@@ -74,7 +75,8 @@ final class PostgresValues {
         return new String(bytes, 0, Math.min(bytes.length, LONGEST), StandardCharsets.UTF_8);
     }
 
-    /// A value of an unspecified type is taken for text if it is printable, and else by its length.
+    /// Decodes a binary value. If the type is unspecified, printable bytes count as text, and other
+    /// types are guessed from the length.
     private static String binary(byte[] bytes, int type) {
         var text = text(bytes);
         if (TEXTUAL.contains(type)

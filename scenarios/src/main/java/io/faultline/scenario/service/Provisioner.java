@@ -14,8 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// Runs the administrator's sessions of a [Login], one at a time, over the host's loopback
-/// interface. It remembers their success until the server restarts.
+/// Creates the users and databases that a [Login] asks for on a real database server. Runs one
+/// administrator session at a time over the simulated host's loopback interface, and remembers
+/// successful sessions until the server restarts.
 final class Provisioner {
     private final Sockets network;
     private final int port;
@@ -41,7 +42,7 @@ final class Provisioner {
         return made.contains(provision);
     }
 
-    /// Whether the server has accepted the administrator's session.
+    /// Whether an accepted connection is the current administrator session.
     boolean owns(TcpCalls accepted) {
         return session != null && session.local().equals(accepted.remote());
     }

@@ -9,7 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Redis or Valkey.
+/// Configures and starts a real Redis or Valkey server on a simulated host. With several hosts, the
+/// first is the primary, the others are replicas, and each host also runs a Sentinel.
 final class RedisLaunch extends NativeServer {
     private static final String CONFIGURATION = "/etc/redis.conf";
 

@@ -7,8 +7,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/// Turns a client's credentials into those of the default user, who needs no password. Commands are
-/// arrays of bulk strings, as in the RESP specification.
+/// Rewrites the credentials in a Redis client's `AUTH` and `HELLO` commands to the default user,
+/// who needs no password, so that any login succeeds. Commands are arrays of bulk strings, as in
+/// the RESP specification.
 final class RedisLogin implements Login {
     /// The commands that clients send before they authenticate.
     private static final Set<String> HANDSHAKE =
@@ -44,7 +45,7 @@ final class RedisLogin implements Login {
         }
     }
 
-    /// Empty if it is incomplete.
+    /// Parses the next command; empty if it is incomplete.
     private List<String> command() {
         var words = new ArrayList<String>();
         int count = length('*', 1);
@@ -59,7 +60,7 @@ final class RedisLogin implements Login {
         return words;
     }
 
-    /// -1 if its line is incomplete.
+    /// Parses a length prefix; -1 if its line is incomplete.
     private int length(char type, int least) {
         int end = text.indexOf(END, position);
         if (position < text.length() && text.charAt(position) != type) {

@@ -6,7 +6,8 @@ import io.faultline.scenario.format.Literal;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Which build of a native server a service runs, and its initial data.
+/// The `server` setting of a backing service in a scenario: which build of the native server (such
+/// as PostgreSQL) to run, its initial SQL script, and whether a substitute may run instead.
 public record ServerSettings(
         @Setting(
                         "the server's executable, or the directory of its installation; default:"
@@ -30,7 +31,7 @@ public record ServerSettings(
             new ServerSettings(
                     Optional.empty(), Optional.empty(), Optional.empty(), SubstituteUse.FALLBACK);
 
-    /// When a substitute takes the place of the real server.
+    /// When Faultline's substitute runs instead of the real server.
     public enum SubstituteUse {
         FALLBACK,
         NEVER,

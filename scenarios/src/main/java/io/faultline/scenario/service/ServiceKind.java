@@ -11,7 +11,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 
-/// A backing service that runs on simulated hosts.
+/// The backing services, such as databases and brokers, that a scenario can start on simulated
+/// hosts by name. Knows each service's port and libraries, and how to launch it.
 public enum ServiceKind {
     /// PostgreSQL; its substitute is built on H2.
     POSTGRES(5432),
@@ -57,12 +58,12 @@ public enum ServiceKind {
         return name + "=" + version(name);
     }
 
-    /// Whether a Java program of Faultline's can take the place of the native server.
+    /// Whether Faultline has a Java substitute for the native server.
     public boolean hasSubstitute() {
         return this == POSTGRES || this == REDIS;
     }
 
-    /// The package with Faultline's classes that run on its hosts, if there are any.
+    /// The package of the Faultline classes that run on the service's hosts, if any.
     public Optional<String> ownPackage() {
         return switch (this) {
             case POSTGRES, REDIS -> Optional.of("io.faultline.substitute");
@@ -71,7 +72,7 @@ public enum ServiceKind {
         };
     }
 
-    /// Its libraries, each as `group:artifact:version`.
+    /// The service's Maven libraries, each as `group:artifact:version`.
     public List<String> libraries() {
         var logger = "org.slf4j:slf4j-simple:" + version("slf4j");
         return switch (this) {
@@ -98,7 +99,7 @@ public enum ServiceKind {
         return library("redis.clients", "jedis");
     }
 
-    /// Its JDBC driver as `group:artifact:version`, if it is a SQL database.
+    /// The JDBC driver as `group:artifact:version`, if the service is a SQL database.
     public Optional<String> jdbcDriver() {
         return switch (this) {
             case POSTGRES -> Optional.of("org.postgresql:postgresql:" + version("pgjdbc"));

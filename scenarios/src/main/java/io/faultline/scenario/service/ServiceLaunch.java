@@ -11,11 +11,12 @@ import java.util.Properties;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// How one host of a service starts.
+/// The launch settings for one host of a backing service that runs as a Java program: Kafka,
+/// ZooKeeper, or one of Faultline's substitutes.
 ///
 /// @param main the fully qualified name of the main class
 /// @param properties system properties
-/// @param files the initial contents of its root directory, by file name
+/// @param files the initial contents of the host's root directory, by file name
 public record ServiceLaunch(
         String main,
         List<String> arguments,

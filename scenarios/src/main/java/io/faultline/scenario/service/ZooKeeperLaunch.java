@@ -3,7 +3,8 @@ package io.faultline.scenario.service;
 import java.util.List;
 import java.util.Map;
 
-/// The settings of a ZooKeeper server. `docs/guide/services.md` gives the reason for each one.
+/// Generates the main class, `zoo.cfg` and `myid` for one server of a simulated `zookeeper`
+/// service. `docs/guide/services.md` gives the reason for each setting.
 final class ZooKeeperLaunch {
 
     private static final String FILE = "zoo.cfg";

@@ -27,8 +27,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// The smallest scenario so far in which the same goes wrong. Changes of it are tried, and taken if
-/// it still does.
+/// The state of shrinking a failing scenario: holds the smallest scenario found so far that fails
+/// in the same way. Runs candidate simplifications, several in parallel, and accepts the first one
+/// that preserves the failure. Candidates that were tried before are skipped.
 final class Reduction {
 
     private static final Run.Options OPTIONS = new Run.Options("the same scenario and seed", "");
@@ -46,16 +47,17 @@ final class Reduction {
     private int runs = 1;
     private boolean complete = true;
 
-    /// A change that makes sense.
+    /// A candidate that parses as a valid scenario.
     ///
-    /// @param meant what it makes of the scenario
-    /// @param run of that; nothing if it only leaves a default out, or if the time is over
+    /// @param meant the parsed scenario
+    /// @param run the scenario's run; empty if the candidate only omits a default, or the time is
+    ///   up
     private record Trial(Draft draft, Scenario meant, Optional<FutureTask<Optional<Run>>> run) {}
 
-    /// @param jobs how many changes are tried at once
-    /// @param left what is left as it is, with all that is below it
-    /// @param over asked before each run whether it is time to end
-    /// @throws IllegalArgumentException if there is nothing at a place that is left as it is
+    /// @param jobs the number of candidates that run in parallel
+    /// @param left the paths that must stay unmodified, with everything below them
+    /// @param over checked before each run: whether the time budget is used up
+    /// @throws IllegalArgumentException if one of the paths in `left` does not exist
     Reduction(
             Scenario scenario,
             Run run,
@@ -88,7 +90,7 @@ final class Reduction {
         }
     }
 
-    /// The run of a scenario; nothing if the engine was interrupted.
+    /// Runs a scenario; empty if the engine was interrupted.
     static Optional<Run> run(Scenario scenario, LocalEngine engine) {
         return engine.run(scenario, OPTIONS);
     }
@@ -105,30 +107,29 @@ final class Reduction {
         return run;
     }
 
-    /// What goes wrong.
+    /// The failure signature of the current scenario.
     Signature signature() {
         return Signature.of(run);
     }
 
-    /// How many runs it took.
+    /// The number of runs so far.
     int runs() {
         return runs;
     }
 
-    /// Whether the time has not been over so far.
+    /// False once shrinking was cut short by the time budget or an interrupt.
     boolean isComplete() {
         return complete;
     }
 
-    /// Takes a change if the same still goes wrong, or if it only leaves a default out.
+    /// Accepts a candidate if it preserves the failure, or only omits a default.
     boolean take(Draft candidate) {
         return first(Stream.of(candidate)) == 0;
     }
 
-    /// Takes the first of some changes that can be taken. Which one that is does not depend on how
-    /// many are tried at once.
+    /// Accepts the first acceptable candidate. The choice does not depend on the parallelism.
     ///
-    /// @return its position, or -1
+    /// @return the candidate's index, or -1
     int first(Stream<Draft> candidates) {
         var rest = candidates.iterator();
         for (int from = 0; rest.hasNext() && complete; from += jobs) {
@@ -146,7 +147,7 @@ final class Reduction {
         return -1;
     }
 
-    /// Makes some runs at once.
+    /// Starts runs in parallel, the first one on the calling thread.
     private static void make(Stream<FutureTask<Optional<Run>>> runs) {
         var all = runs.toList();
         all.stream().skip(1).forEach(run -> Thread.ofPlatform().name("shrink").start(run));
@@ -162,7 +163,7 @@ final class Reduction {
                 });
     }
 
-    /// Nothing if there is nothing left of the run to be judged: then something else goes wrong.
+    /// Runs a candidate; empty if the run throws without a result, which is a different failure.
     private Optional<Run> attempt(Scenario changed) {
         try {
             return run(changed, engine);
@@ -195,8 +196,8 @@ final class Reduction {
         return true;
     }
 
-    /// Whether the same goes wrong in a run. What else does, and what comes first, depends on the
-    /// order in which the threads of programs run, and does not matter.
+    /// Whether a run shows the original failure. With real programs, it suffices that the same
+    /// check is violated: other violations, and their order, depend on thread scheduling.
     private boolean isTheSame(Run again) {
         return Signature.of(again).equals(original)
                 || scenario.programs().isPresent()
@@ -218,7 +219,7 @@ final class Reduction {
         }
     }
 
-    /// Leaves out what says no more than the defaults, without a run.
+    /// Removes settings that equal their defaults, without running the scenario.
     void leaveDefaultsOut(Predicate<Path> which) {
         for (var path : draft.paths()) {
             if (which.test(path) && draft.at(path).isPresent()) {
@@ -230,7 +231,8 @@ final class Reduction {
         }
     }
 
-    /// What a change makes of the scenario; nothing if it makes no sense, or was refused.
+    /// Parses a candidate; empty if it is invalid, changes something protected, or was tried
+    /// before.
     private Optional<Scenario> meaning(Draft candidate) {
         if (!complete
                 || left.stream().anyMatch(path -> !candidate.at(path).equals(draft.at(path)))) {
@@ -246,15 +248,15 @@ final class Reduction {
                 return Optional.of(meant);
             }
         } catch (ScenarioException _) {
-            // It makes no sense.
+            // An invalid candidate is rejected below.
         }
         refused.add(text);
         return Optional.empty();
     }
 
-    /// Whether programs, if there are any, have what they need to do their work: what that is does
-    /// not stand in the file, and without it, whatever is expected of them would be missing as
-    /// well.
+    /// Whether a candidate keeps the programs and their environment unchanged. The file does not
+    /// show what the programs need, and removing it would make the expectations fail for the wrong
+    /// reason.
     private boolean leavesPrograms(Scenario changed) {
         return scenario.programs().isEmpty()
                 || changed.programs().equals(scenario.programs())

@@ -22,16 +22,16 @@ import java.util.SequencedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// `shrunk.html`: a scenario before and after it was shrunk, on one page.
+/// Renders `shrunk.html`, the HTML report of shrinking a failing scenario: the sizes before and
+/// after, the minimal scenario, and the faults and settings that were removed.
 ///
-/// @param report what came of it
+/// @param report the result of shrinking
 public record ShrinkPage(ShrinkReport report) {
 
     public static final String NAME = "shrunk.html";
 
     private static final String NOTHING = "–";
 
-    /// The page.
     String html() {
         var shrunk = report.shrunk();
         var name = shrunk.original().name() + ", seed " + shrunk.original().seed();
@@ -122,7 +122,7 @@ public record ShrinkPage(ShrinkReport report) {
         html.raw("</tbody></table></div></div>\n");
     }
 
-    /// What is not the same before and after.
+    /// One row for each entry that differs between before and after.
     private static List<Row> compared(
             SequencedMap<String, String> before, SequencedMap<String, String> after, String none) {
         var rows = new ArrayList<Row>();
@@ -146,8 +146,8 @@ public record ShrinkPage(ShrinkReport report) {
         return texts;
     }
 
-    /// The settings by their paths, defaults included. Of what a list has, only texts have no
-    /// settings of their own.
+    /// The settings by path, including defaults. A list is one setting, shown as its items if they
+    /// are scalars and otherwise as their number.
     private static SequencedMap<String, String> settings(Scenario scenario) {
         var draft = Draft.of(ScenarioWriter.write(scenario.withoutParams()));
         var settings = new LinkedHashMap<String, String>();

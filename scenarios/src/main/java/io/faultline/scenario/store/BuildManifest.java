@@ -36,8 +36,9 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 
-/// The hashes of the jars, classes, sources and files that runs depend on, as `inputs.json` stores
-/// them beside the results. A scenario names these only by path.
+/// The SHA-256 hashes of the jars, classes, sources and files that runs depend on, stored as
+/// `inputs.json` next to the results. A scenario names these files only by path, so the manifest is
+/// used to detect that the code under test has changed since the results were written.
 ///
 /// @param files empty for a model without custom classes
 public record BuildManifest(List<Entry> files) {
@@ -46,17 +47,17 @@ public record BuildManifest(List<Entry> files) {
 
     private static final int NAMED = 3;
 
-    /// A file.
+    /// One input file.
     ///
-    /// @param name what it is to the scenario; the same on every machine
-    /// @param path where it was, for messages
+    /// @param name the file's role in the scenario and its relative path; the same on every machine
+    /// @param path the file's location, for messages
     public record Entry(String name, String path, String sha256) {
         private List<String> identity() {
             return List.of(name, sha256);
         }
     }
 
-    /// The inputs of some scenarios as they are now.
+    /// Hashes the current inputs of some scenarios.
     public static BuildManifest of(Stream<Scenario> scenarios) {
         return new BuildManifest(
                 scenarios
@@ -146,10 +147,10 @@ public record BuildManifest(List<Entry> files) {
         }
     }
 
-    /// A jar counts by the names, sizes and checksums of its entries, so building the same classes
-    /// again changes nothing, and large jars take no time.
+    /// Hashes a jar by the names, sizes and checksums of its entries, so rebuilding the same
+    /// classes changes nothing, and large jars are hashed quickly.
     ///
-    /// @return whether it is a jar
+    /// @return whether the file is a jar
     private static boolean addEntries(Path file, MessageDigest digest) throws IOException {
         try (var jar = new ZipFile(file.toFile())) {
             jar.stream()
@@ -162,10 +163,10 @@ public record BuildManifest(List<Entry> files) {
         }
     }
 
-    /// The one that is stored with some results; none if an earlier release wrote them, or if they
-    /// have no inputs.
+    /// Reads the manifest in a results directory; empty if an earlier release wrote the results, or
+    /// if they have no inputs.
     ///
-    /// @throws DamagedResults if it cannot be read
+    /// @throws DamagedResults if the manifest cannot be read
     public static Optional<BuildManifest> in(Path folder) throws IOException {
         var file = folder.resolve(NAME);
         try {
@@ -177,7 +178,7 @@ public record BuildManifest(List<Entry> files) {
         }
     }
 
-    /// Stores it with some results, instead of the one that is there.
+    /// Writes the manifest to a results directory, replacing any existing one.
     public void write(Path folder) throws IOException {
         var file = folder.resolve(NAME);
         if (files.isEmpty()) {
@@ -188,14 +189,14 @@ public record BuildManifest(List<Entry> files) {
         }
     }
 
-    /// The files of two builds: no single build matches it.
+    /// The union of two manifests. If they differ, no single build matches the result.
     public BuildManifest and(BuildManifest other) {
         return new BuildManifest(
                 Stream.concat(files.stream(), other.files.stream()).distinct().toList());
     }
 
-    /// What is different in a later build, as in `lib/server.jar has changed`; nothing if it is the
-    /// same build, wherever its files are now.
+    /// Describes how a later build differs, as in `lib/server.jar has changed`; empty if it is the
+    /// same build, even if its files have moved.
     public Optional<String> changesIn(BuildManifest later) {
         var changes = new LinkedHashMap<String, String>();
         var names = names();

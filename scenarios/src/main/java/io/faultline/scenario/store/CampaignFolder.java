@@ -27,19 +27,20 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The files of a campaign: what is run, `runs.ndjson` with every run as it was made, and what came
-/// of it. docs/reference/files.md describes them.
+/// The output directory of a campaign (a search, sweep or tuning): the plan, `runs.ndjson` with one
+/// record per run, and the reports. Starts and resumes campaigns under a directory lock.
+/// `docs/reference/files.md` describes the files.
 ///
-/// Runs are appended. Every other file appears at once and whole, under its name or not at all. The
-/// results that say how the campaign ended are written last.
+/// Run records are appended; every other file is written atomically. The results file that records
+/// how the campaign ended is written last.
 ///
-/// @param path where they are
-/// @param kind what sort of campaign it is
+/// @param path the directory
+/// @param kind the type of campaign
 public record CampaignFolder(Path path, Kind kind) {
 
     static final String RUNS = "runs.ndjson";
 
-    /// What sort of campaign it is.
+    /// The type of a campaign, with the names of its files.
     public enum Kind {
         SEARCH(
                 "scenario.resolved.yaml",
@@ -61,9 +62,9 @@ public record CampaignFolder(Path path, Kind kind) {
         private final String results;
         private final List<String> further;
 
-        /// @param plan the file that says what is run
-        /// @param results the file that says how it ended
-        /// @param further the other files with what came of it
+        /// @param plan the file that specifies the runs
+        /// @param results the file that records how the campaign ended
+        /// @param further the other report files
         Kind(String plan, String results, String... further) {
             this.plan = plan;
             this.results = results;
@@ -78,7 +79,7 @@ public record CampaignFolder(Path path, Kind kind) {
             return this == SEARCH ? PlanText.ofRuns(text) : PlanText.ofSweep(text);
         }
 
-        /// Where two plans differ first: `'name: a' there, 'name: b' here`.
+        /// Describes the first difference between a stored plan and a requested one.
         private String difference(String there, String here) {
             var theirs = sortedOut(there);
             var ours = sortedOut(here);
@@ -91,7 +92,7 @@ public record CampaignFolder(Path path, Kind kind) {
                     : "see line %s of %s".formatted(i + 1, plan);
         }
 
-        /// The name comes first, since that says most.
+        /// The lines of a plan, with the name first because it is the most informative.
         private static List<String> sortedOut(String text) {
             return Stream.concat(
                             text.lines().filter(line -> line.startsWith("name: ")).limit(1),
@@ -103,7 +104,7 @@ public record CampaignFolder(Path path, Kind kind) {
             return i < lines.size() ? lines.get(i).replaceFirst("^# ", "").strip() : "";
         }
 
-        /// What one of it is called.
+        /// The noun for this type in messages.
         String noun() {
             return this == TUNE ? "tuning" : toString();
         }
@@ -114,22 +115,22 @@ public record CampaignFolder(Path path, Kind kind) {
         }
     }
 
-    /// The file that says how the campaign ended.
+    /// The file that records how the campaign ended.
     public Path results() {
         return path.resolve(kind.results);
     }
 
-    /// The page that shows how the campaign ended.
+    /// The campaign's HTML report.
     public Path page() {
         return path.resolve(kind.further.getLast());
     }
 
-    /// Begins a campaign. The runs of one that came to its end are discarded.
+    /// Begins a campaign, discarding the runs of a finished one in the same directory.
     ///
-    /// @param plan all that the runs depend on, but for their seeds
-    /// @throws IllegalArgumentException if there are runs of one that did not, or results of a
-    ///   single run
-    /// @throws FolderLock.InUse if another command is at work there
+    /// @param plan everything that the runs depend on, except their seeds
+    /// @throws IllegalArgumentException if the directory holds an unfinished campaign, or the
+    ///   results of a single run
+    /// @throws FolderLock.InUse if another command is using the directory
     public RunLog begin(String plan) throws IOException {
         return alone(() -> {
             discard();
@@ -138,7 +139,8 @@ public record CampaignFolder(Path path, Kind kind) {
         });
     }
 
-    /// A log that has the folder to itself. The folder is taken before anything in it is looked at.
+    /// Opens a run log that holds the directory's lock. The lock is acquired before the log is
+    /// opened.
     private RunLog alone(Opening log) throws IOException {
         var lock = FolderLock.of(path);
         try {
@@ -154,7 +156,7 @@ public record CampaignFolder(Path path, Kind kind) {
         RunLog open() throws IOException;
     }
 
-    /// Makes room for a campaign.
+    /// Deletes the files of a finished campaign.
     private void discard() throws IOException {
         if (Files.exists(path.resolve(Recorded.RESULT))) {
             throw new IllegalArgumentException(
@@ -179,11 +181,11 @@ public record CampaignFolder(Path path, Kind kind) {
         }
     }
 
-    /// Goes on with a campaign. It is not over any more, so the file that says how it ended goes.
+    /// Resumes a campaign, and deletes its results file because it is unfinished again.
     ///
-    /// @param plan as it was begun with
-    /// @throws IllegalArgumentException if there is none, or one of something else
-    /// @throws FolderLock.InUse if another command is at work there
+    /// @param plan the plan with which the campaign was begun
+    /// @throws IllegalArgumentException if there is no campaign, or it has a different plan
+    /// @throws FolderLock.InUse if another command is using the directory
     public RunLog resume(String plan) throws IOException {
         check(plan);
         return alone(() -> {
@@ -196,21 +198,21 @@ public record CampaignFolder(Path path, Kind kind) {
         });
     }
 
-    /// Opens the runs of a campaign, to take them into another one.
+    /// Opens the runs of a campaign, to merge them into another one.
     ///
-    /// @param plan as it was begun with
-    /// @throws IllegalArgumentException if there is none, or one of something else
+    /// @param plan the plan with which the campaign was begun
+    /// @throws IllegalArgumentException if there is no campaign, or it has a different plan
     public RunLog open(String plan) throws IOException {
         check(plan);
         return RunLog.open(path.resolve(RUNS));
     }
 
-    /// The versions of Faultline that made the runs.
+    /// The versions of Faultline that executed the runs.
     public MadeBy madeBy() throws IOException {
         return Files.exists(path.resolve(kind.plan)) ? MadeBy.in(plan()) : new MadeBy(List.of());
     }
 
-    /// Notes that there are runs of other versions, too.
+    /// Records that other versions of Faultline have contributed runs.
     public void add(MadeBy others) throws IOException {
         var all = madeBy().and(others);
         if (!all.equals(madeBy())) {
@@ -240,7 +242,7 @@ public record CampaignFolder(Path path, Kind kind) {
         }
     }
 
-    /// Writes what came of a search.
+    /// Writes the reports of a search.
     public void write(SearchReport report) throws IOException {
         Shrinks.write(report, path);
         write("summary.txt", report.text());
@@ -249,9 +251,9 @@ public record CampaignFolder(Path path, Kind kind) {
         write(kind.results, report.json());
     }
 
-    /// Writes what came of a sweep.
+    /// Writes the reports of a sweep.
     ///
-    /// @param samples whether every sample of every run is written, too
+    /// @param samples whether every sample of every run is also written
     public void write(SweepReport report, boolean samples) throws IOException {
         write("runs.csv", report.tables()::writeRuns);
         write("cells.csv", report.tables()::writeCells);
@@ -284,12 +286,12 @@ public record CampaignFolder(Path path, Kind kind) {
         return passing;
     }
 
-    /// Whether there are runs of a campaign in a folder.
+    /// Whether a directory contains the runs of a campaign.
     public static boolean isOne(Path folder) {
         return Files.exists(folder.resolve(RUNS));
     }
 
-    /// Writes a file, in place of what was there under its name.
+    /// Writes a file durably, replacing any existing one.
     public void write(String name, WholeFile.Content content) throws IOException {
         WholeFile.writeDurably(path.resolve(name), content);
     }

@@ -21,20 +21,21 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// Writes the reported failures of a search of programs as complete, movable results directories.
+/// Writes the reported failures of a search over real programs as complete, movable results
+/// directories.
 ///
 /// The first failure of a signature is written as soon as it occurs. When the search has ended, the
-/// first run of each group is repeated, so that its report can use all passing runs as evidence.
+/// first run of each group is rerun, so that its report can use all passing runs as evidence.
 ///
 /// @param scenarios writes the inputs, and the scenario files of a guided search
-/// @param version the version of the product
+/// @param version the Faultline version
 public record FailureResults(GuidedScenarios scenarios, String version) {
 
     /// The command of a guided run, which stays valid when its directory is moved.
     private static final String REPLAY =
             "faultline run scenario.yaml  # in the directory of this report";
 
-    /// Writes a run that the search has just made.
+    /// Writes a run that has just finished.
     public void write(RunRecord record, Run run, Path directory) throws IOException {
         write(record.seed(), record.guidance().map(Guidance::settings), run, directory);
     }
@@ -56,9 +57,9 @@ public record FailureResults(GuidedScenarios scenarios, String version) {
                 .orElseGet(() -> scenarios.searched().scenario().withSeed(seed).drawn());
     }
 
-    /// Repeats and writes the first run of each group, unless its results lack nothing.
+    /// Reruns and writes the first run of each group, unless its results are already complete.
     ///
-    /// @param remarks is told of a run that could not be repeated
+    /// @param remarks receives a message for each run that could not be reproduced
     public void complete(
             SearchReport report, PassingRuns passing, LocalEngine engine, Consumer<String> remarks)
             throws IOException {

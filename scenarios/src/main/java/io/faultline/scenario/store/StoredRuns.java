@@ -37,11 +37,12 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/// Runs that were made before, by `run`, `search` or `sweep`, as their files have them. Nothing is
-/// run for it, and nothing in the folder changes, so another program may be writing there.
+/// Reads the stored results of an earlier `run`, `search` or `sweep` into a uniform table of cells,
+/// runs and numbers. Runs no simulation and writes nothing, so another process may still be writing
+/// to the directory.
 ///
-/// A number is a metric, if that is one number, or a statistic of it: `detection.latency p99`.
-/// Times are in nanoseconds.
+/// A number is a single-valued metric, or a statistic of a metric, such as `detection.latency p99`.
+/// Durations are in nanoseconds.
 public final class StoredRuns {
 
     private static final String SWEEP = "sweep.json";
@@ -69,7 +70,7 @@ public final class StoredRuns {
     private String name = "";
     private MadeBy madeBy = new MadeBy(List.of());
 
-    /// What made the runs.
+    /// The command that produced the runs.
     public enum Made {
         RUN,
         SEARCH,
@@ -81,12 +82,12 @@ public final class StoredRuns {
         }
     }
 
-    /// Runs with the same settings.
+    /// The runs with the same settings.
     ///
-    /// @param number its position in a sweep, from 0
-    /// @param values the settings that a sweep varies, by their paths
-    /// @param scenario what was run, with nothing left to defaults; empty if that is not known
-    /// @param rows the runs, in the order of their seeds
+    /// @param number the cell's index in a sweep, from 0
+    /// @param values the settings that a sweep varies, by path
+    /// @param scenario the scenario with all defaults spelled out; empty if unknown
+    /// @param rows the runs, in seed order
     public record Cell(
             int number, SequencedMap<String, String> values, String scenario, List<Row> rows) {
 
@@ -95,13 +96,12 @@ public final class StoredRuns {
             rows = List.copyOf(rows);
         }
 
-        /// The values as they are meant, without the quotes that a scenario file needs.
+        /// The values without the quotes that a scenario file needs.
         public List<String> plainValues() {
             return values.sequencedValues().stream().map(SweepTables::unquoted).toList();
         }
 
-        /// Every setting, by its path, as today's version names it; nothing if the scenario is not
-        /// known.
+        /// Every setting, by its path in the current version; empty if the scenario is unknown.
         public SequencedMap<String, String> settings() {
             return scenario.isEmpty()
                     ? new LinkedHashMap<>()
@@ -109,12 +109,12 @@ public final class StoredRuns {
         }
     }
 
-    /// How a run went.
+    /// The result of one run.
     ///
-    /// @param signature what went wrong; empty if nothing did
-    /// @param findings what was found by the judgements that did not hold, by name
-    /// @param numbers by the position of their names; not a number where it has none
-    /// @param impact what its faults cost, if it recorded that
+    /// @param signature the failure signature; empty for a clean run
+    /// @param findings the findings of the checks that did not hold, by name
+    /// @param numbers indexed like the names of the numbers; NaN where the run has no value
+    /// @param impact the impact of the run's faults, if recorded
     public record Row(
             long seed,
             Answer answer,
@@ -125,12 +125,12 @@ public final class StoredRuns {
             double[] numbers,
             Optional<Impact> impact) {
 
-        /// Whether it ended neither well nor without a conclusion.
+        /// Whether the run was neither clean nor inconclusive.
         public boolean isFailure() {
             return exitCode != 0 && exitCode != 2;
         }
 
-        /// Whether it ended without a conclusion.
+        /// Whether the run was inconclusive.
         public boolean isOpen() {
             return exitCode == 2;
         }
@@ -142,20 +142,20 @@ public final class StoredRuns {
         this.wanted = wanted;
     }
 
-    /// Reads all numbers that there are.
+    /// Reads the runs with all their numbers.
     ///
-    /// @param path a folder of results, or a file in it
+    /// @param path a results directory, or a file in it
     public static StoredRuns read(Path path) {
         return read(path, List.of(), _ -> true);
     }
 
-    /// Reads some numbers.
+    /// Reads the runs with selected numbers.
     ///
-    /// @param path a folder of results, or a file in it
-    /// @param further statistics that are wanted beyond the usual ones
-    /// @param wanted whether a number of that name is to be read
+    /// @param path a results directory, or a file in it
+    /// @param further statistics to compute in addition to the standard ones
+    /// @param wanted selects the numbers by name
     /// @throws ScenarioException if there are no results
-    /// @throws DamagedResults if they cannot be read
+    /// @throws DamagedResults if the results cannot be read
     public static StoredRuns read(
             Path path, Collection<Statistic> further, Predicate<String> wanted) {
         var statistics = new LinkedHashSet<>(SweepCells.STATISTICS);
@@ -189,7 +189,7 @@ public final class StoredRuns {
                 path.toString(), "the directory contains no results of a run, search or sweep");
     }
 
-    /// A file may have been taken out of its folder, and may have another name.
+    /// Detects the format of a single file, which may have been moved or renamed.
     private static StoredRuns ofFile(
             Path file, LinkedHashSet<Statistic> statistics, Predicate<String> wanted)
             throws IOException {
@@ -269,7 +269,7 @@ public final class StoredRuns {
         }
     }
 
-    /// A share of nothing is no number.
+    /// Adds the numbers of a metric, except for a ratio with a denominator of zero.
     private static void add(SequencedMap<String, Double> numbers, String metric, Fields found) {
         if (!Long.valueOf(0).equals(found.values().get("of"))) {
             IN_RESULT.forEach((name, statistic) -> {
@@ -333,8 +333,8 @@ public final class StoredRuns {
         return values;
     }
 
-    /// Cell by cell and seed by seed. The last line may be torn off, if the program that wrote it
-    /// was killed or is still writing.
+    /// Reads a run log, by cell and seed. The last line may be truncated, if the writer was killed
+    /// or is still writing.
     private TreeMap<Integer, TreeMap<Long, Row>> rows(Path log, LinkedHashSet<Statistic> statistics)
             throws IOException {
         var rows = new TreeMap<Integer, TreeMap<Long, Row>>();
@@ -435,12 +435,12 @@ public final class StoredRuns {
         return Answer.valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_'));
     }
 
-    /// The versions of Faultline that made the runs, as far as is known.
+    /// The versions of Faultline that executed the runs, if known.
     public MadeBy madeBy() {
         return madeBy;
     }
 
-    /// The folder or file, as it was named.
+    /// The directory or file, as given.
     public Path path() {
         return path;
     }
@@ -454,12 +454,12 @@ public final class StoredRuns {
         return name;
     }
 
-    /// Those of a sweep that could be run; one of anything else.
+    /// The runnable cells of a sweep; a single cell for a run or search.
     public List<Cell> cells() {
         return Collections.unmodifiableList(cells);
     }
 
-    /// The numbers that any run has, in the order in which they came first.
+    /// The names of the numbers that any run has, in order of first appearance.
     public SequencedCollection<String> names() {
         return Collections.unmodifiableSequencedMap(names).sequencedKeySet();
     }
@@ -472,7 +472,7 @@ public final class StoredRuns {
                 : OptionalDouble.of(row.numbers()[at]);
     }
 
-    /// The seeds of its runs.
+    /// The seeds of all runs.
     public Seeds seeds() {
         return Seeds.of(
                 cells.stream()

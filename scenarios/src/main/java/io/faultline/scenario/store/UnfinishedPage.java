@@ -9,11 +9,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/// Writes a page about work again and again while the work goes on. It takes at most a hundredth of
-/// the time of one core for that, and work that is soon over has no such page.
+/// Periodically rewrites the HTML report of a search or sweep that is still running, on a
+/// background thread. The interval adapts so that writing uses at most 1% of one core. A campaign
+/// that ends within the first interval gets no interim report.
 public final class UnfinishedPage implements AutoCloseable {
 
-    /// How long it is from one to the next, at least.
+    /// The minimum interval between writes.
     private static final Duration PAUSE = Duration.ofSeconds(2);
 
     private static final int SHARE = 100;
@@ -24,9 +25,9 @@ public final class UnfinishedPage implements AutoCloseable {
     private final CountDownLatch over = new CountDownLatch(1);
     private final Thread writer;
 
-    /// @param file the page, which is whole at any moment
-    /// @param page makes it as it is now
-    /// @param first is run when it was written for the first time
+    /// @param file the report, which is replaced atomically
+    /// @param page renders the current report
+    /// @param first runs after the first write
     public UnfinishedPage(Path file, Supplier<String> page, Runnable first) {
         this(file, page, first, PAUSE);
     }
@@ -46,7 +47,7 @@ public final class UnfinishedPage implements AutoCloseable {
                 long start = System.nanoTime();
                 WholeFile.write(file, page.get());
                 if (isFirst) {
-                    // That took longer, since its code ran for the first time.
+                    // The first write is slow because its code is cold, so it sets no interval.
                     first.run();
                     isFirst = false;
                 } else {
@@ -56,11 +57,11 @@ public final class UnfinishedPage implements AutoCloseable {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (IOException _) {
-            // Work goes on without it. If nothing can be written there, its results say so.
+            // The campaign continues. If the directory is unwritable, saving the results fails.
         }
     }
 
-    /// The work is over, and the page is not written any more.
+    /// Stops the writer thread and waits for it to end.
     @Override
     public void close() {
         over.countDown();

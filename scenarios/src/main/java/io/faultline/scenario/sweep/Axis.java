@@ -22,12 +22,12 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// A setting that a sweep varies, and its values: `path=lo..hi:n` for n values at equal distances,
-/// both ends included, or `path=a,b,c`.
+/// One dimension of a parameter sweep: a setting and the values to try. Written as `path=lo..hi:n`
+/// for n evenly spaced values including both ends, or as `path=a,b,c`.
 ///
-/// @param path the setting, as `--set` takes it
-/// @param values its values, as they are written in a scenario file
-/// @param range what the values were taken from, if it was a range
+/// @param path the setting, in the syntax of `--set`
+/// @param values the values, in scenario syntax
+/// @param range the range from which the values were generated, if any
 public record Axis(String path, List<String> values, Optional<Range> range) {
 
     private static final Pattern RANGE = Pattern.compile("(.+?)\\.\\.(.+):(\\d+)");
@@ -39,10 +39,10 @@ public record Axis(String path, List<String> values, Optional<Range> range) {
     private static final int MOST_DIGITS = 6;
     private static final MathContext DIGITS = new MathContext(4);
 
-    /// Numbers between two others, with a unit.
+    /// A numeric interval with a unit.
     ///
-    /// @param unit what stands behind the number; `ns` for all durations
-    /// @param whole whether there is nothing between two whole numbers
+    /// @param unit the suffix of the numbers; `ns` for all durations
+    /// @param whole whether values are rounded to integers
     record Range(BigDecimal low, BigDecimal high, String unit, boolean whole) {
 
         static Range of(String low, String high) {
@@ -91,7 +91,8 @@ public record Axis(String path, List<String> values, Optional<Range> range) {
             }
         }
 
-        /// The value at a share of the way from low to high, with four digits unless it is an end.
+        /// The value at a fraction of the interval, rounded to four significant digits except at
+        /// the ends.
         String at(double share) {
             var exact = low.add(high.subtract(low).multiply(BigDecimal.valueOf(share)));
             var value = share == 0 || share == 1 ? exact : exact.round(DIGITS).max(low).min(high);
@@ -112,9 +113,9 @@ public record Axis(String path, List<String> values, Optional<Range> range) {
         values = List.copyOf(values);
     }
 
-    /// Reads an axis.
+    /// Parses an axis.
     ///
-    /// @throws IllegalArgumentException if it is none
+    /// @throws IllegalArgumentException if the text is malformed
     public static Axis parse(String text) {
         int equals = text.indexOf('=');
         if (equals < 1) {
@@ -142,12 +143,13 @@ public record Axis(String path, List<String> values, Optional<Range> range) {
         return new Axis(path, values, Optional.of(range));
     }
 
-    /// The times of a scenario that a path names, each at half of what it is, as it is and at
-    /// double: one setting or parameter, or all below a key such as `protocol.detector`. A setting
-    /// that refers to a parameter stands for that one.
+    /// Creates an axis with half, one and two times the current value for each duration that a path
+    /// names: one setting or parameter, or all below a key such as `protocol.detector`. If a
+    /// setting refers to a parameter, the parameter is varied instead.
     ///
-    /// @param written the scenario as it is written
-    /// @throws IllegalArgumentException if there is no time
+    /// @param written the source text of the scenario
+    /// @throws IllegalArgumentException if the path names neither a duration nor a numeric
+    ///   parameter
     public static List<Axis> around(Scenario scenario, Source written, String path) {
         var axes = times(scenario, written, path);
         var parameter = scenario.params().get(path);
@@ -166,8 +168,8 @@ public record Axis(String path, List<String> values, Optional<Range> range) {
         return parts.matches() && parts.group(2).isEmpty() && new BigDecimal(text).signum() > 0;
     }
 
-    /// Programs take their timeouts as plain numbers, such as `tickTime=2000`. An integer stays
-    /// one.
+    /// Varies a plain number, since programs take timeouts in that form, as in `tickTime=2000`.
+    /// Integers stay integers.
     private static Axis aroundNumber(String path, BigDecimal current) {
         var half = current.divide(BigDecimal.TWO);
         var values =
@@ -194,7 +196,7 @@ public record Axis(String path, List<String> values, Optional<Range> range) {
                 : OptionalDouble.empty();
     }
 
-    /// As [#around], but possibly none.
+    /// Like [#around], but only for durations, and returns an empty list instead of throwing.
     static List<Axis> times(Scenario scenario, Source written, String path) {
         var settings = settings(scenario);
         var references = PlanText.settings(written.text());
@@ -214,7 +216,7 @@ public record Axis(String path, List<String> values, Optional<Range> range) {
                 .toList();
     }
 
-    /// The parameters that a setting refers to, or else itself.
+    /// The parameters that a setting refers to, or else the setting itself.
     private static Stream<String> parameters(
             String name, Map<String, String> references, Scenario scenario) {
         var used =
@@ -239,7 +241,7 @@ public record Axis(String path, List<String> values, Optional<Range> range) {
         return TIME.matcher(value).results().anyMatch(it -> !Durations.parse(it.group()).isZero());
     }
 
-    /// A time, or all times in a range or distribution, so many times as long.
+    /// Multiplies every duration in a value, which may be a range or distribution, by a factor.
     private static String scaled(String value, double factor) {
         return TIME.matcher(value)
                 .replaceAll(it ->
@@ -249,7 +251,7 @@ public record Axis(String path, List<String> values, Optional<Range> range) {
                                                 factor * Durations.parse(it.group()).toNanos()))));
     }
 
-    /// At the commas that are not within brackets or quotes.
+    /// Splits a list at the commas that are outside brackets and quotes.
     private static List<String> split(String spec) {
         var values = new ArrayList<String>();
         var value = new StringBuilder();
@@ -269,7 +271,7 @@ public record Axis(String path, List<String> values, Optional<Range> range) {
         return values;
     }
 
-    /// The value at a share of the way from the first to the last.
+    /// The value at a fraction of the way along the axis.
     ///
     /// @param share in [0, 1)
     String at(double share) {

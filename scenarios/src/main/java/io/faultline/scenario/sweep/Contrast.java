@@ -18,15 +18,17 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/// A metric that differs between the cells of a sweep.
+/// A metric that differs significantly between the cells (combinations of settings) of a parameter
+/// sweep, with its value in each cell. [#of] finds such metrics with a one-way analysis of variance
+/// and ranks them by effect size.
 ///
-/// @param metric its name
-/// @param name the number that stands for it, such as `detection.latency mean`
-/// @param scale what the number measures
-/// @param cells the number in each cell that can be run; nothing where no run has it
-/// @param alike further numbers that are the same in every cell
-/// @param strength how far the cells are apart, from 0 to 1: the part of the largest mean that the
-///   smallest lacks, times the share of all variation that is between cells and not within them
+/// @param metric the metric's name
+/// @param name the statistic that represents the metric, such as `detection.latency mean`
+/// @param scale whether the statistic is a duration, a fraction or a plain number
+/// @param cells the statistic in each runnable cell; empty where no run has it
+/// @param alike the names of other statistics with identical values in every cell
+/// @param strength the effect size, from 0 to 1: the relative difference between the largest and
+///   the smallest mean, times the fraction of the variance that is between cells
 record Contrast(
         String metric,
         String name,
@@ -35,17 +37,17 @@ record Contrast(
         List<String> alike,
         double strength) {
 
-    /// The share of those that are found to differ that may do so by chance.
+    /// The accepted false discovery rate.
     private static final double FALSE = 0.05;
 
     private static final double ROUNDING = 1e6;
 
-    /// What differs between the cells by more than chance, what differs most first; of each metric
-    /// one number, the mean if that does.
+    /// Finds the metrics that differ significantly, strongest first. Each metric is represented by
+    /// one statistic, the mean if that is significant.
     ///
-    /// Whether a number does is the question of an analysis of variance. Of so many questions some
-    /// are answered wrongly; Benjamini and Hochberg (1995) keep those few. Where each cell has one
-    /// run, nothing is known of chance, and every difference counts.
+    /// Each statistic is tested with an analysis of variance, and the procedure of Benjamini and
+    /// Hochberg (1995) controls the false discovery rate. If each cell has only one run, the noise
+    /// is unknown and every difference counts.
     static List<Contrast> of(SweepCells cells) {
         var found = cells.runnable();
         var numbers = found.stream().map(cells::numbers).toList();
@@ -84,7 +86,7 @@ record Contrast(
                 .toList();
     }
 
-    /// Both as one, by the name of that which is no mere count of samples.
+    /// Merges two statistics with identical values, preferring the name that is not a sample count.
     private Contrast with(Contrast other) {
         boolean isCount = name.equals(SweepCells.name(metric, Statistic.Plain.COUNT));
         var names = new ArrayList<>(alike);
@@ -93,7 +95,8 @@ record Contrast(
         return new Contrast(first.metric(), first.name(), first.scale(), cells, names, strength);
     }
 
-    /// A number that is not the same everywhere, and how likely that is if no cell differs.
+    /// A statistic that is not constant, with its p-value under the hypothesis that no cell
+    /// differs.
     private record Candidate(Contrast contrast, double likelihood) {
 
         static Optional<Candidate> of(
@@ -113,7 +116,7 @@ record Contrast(
                             likelihood(values)));
         }
 
-        /// The share of all variation that is between the cells.
+        /// The fraction of the total variance that is between the cells.
         private static double between(List<double[]> values, double[] all) {
             double mean = Confidence.mean(all);
             double total = Arrays.stream(all).map(it -> (it - mean) * (it - mean)).sum();
@@ -168,8 +171,8 @@ record Contrast(
         };
     }
 
-    /// The interval in which the true mean of a cell lies, without what it cannot be: what is
-    /// measured is not less than nothing, and no share is more than all.
+    /// The confidence interval of a cell's mean, clamped to possible values: measurements are not
+    /// negative, and fractions do not exceed 1.
     Confidence interval(Number number) {
         double mean = number.mean();
         var interval = number.interval().orElse(new Confidence(mean, mean));
@@ -178,7 +181,7 @@ record Contrast(
                 scale == Scale.SHARE ? Math.min(1, interval.high()) : interval.high());
     }
 
-    /// The mean in a cell and how far its interval reaches: `3.402s ± 12.1ms`.
+    /// A cell's mean and the half-width of its confidence interval: `3.402s ± 12.1ms`.
     String text(int cell) {
         return cells.get(cell).map(number -> scale.text(number.mean()) + reach(number)).orElse("–");
     }

@@ -14,35 +14,34 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.IntStream;
 
-/// Which settings a number depends on, from cells with the same seeds.
+/// A variance-based sensitivity analysis of one metric in a parameter sweep: how much of the
+/// metric's variance each setting, and each pair of settings, explains.
 ///
-/// A setting is judged by cells that differ in nothing else: the part of all variation that is left
-/// between them is its total index (Jansen 1999). The same seeds bring the same chance, so a
-/// setting that does nothing has exactly 0. Two settings act together if what one does depends on
-/// the other (Liu and Owen 2006); that needs cells in which both values of one meet both of the
-/// other.
+/// A setting's total-effect index (Jansen 1999) is estimated from cells that differ only in that
+/// setting. All cells use the same seeds, so a setting without effect scores exactly 0. The
+/// interaction of two settings (Liu and Owen 2006) needs cells for all four combinations of two
+/// values of each.
 ///
-/// @param settings the part of the variation that is due to each setting, alone or together with
-///   others, by its path; without those that never differ alone
-/// @param together the part that is due to two settings together, where there is some, the largest
-///   first
+/// @param settings the fraction of the variance due to each setting, alone or in interaction, by
+///   path; omits settings that never vary alone
+/// @param together the interacting pairs of settings, strongest first
 public record Influence(SequencedMap<String, Double> settings, List<Pair> together) {
 
-    /// More values than these are thinned out for pairs.
+    /// For interactions, a setting's values are subsampled to at most this many.
     private static final int MOST_VALUES = 20;
 
-    /// What is less is not worth a word.
+    /// Smaller interactions are not reported.
     private static final double LEAST = 0.01;
 
-    /// Two settings that act together.
+    /// Two interacting settings, and the fraction of the variance due to their interaction.
     public record Pair(String one, String other, double share) {}
 
-    /// A cell whose number is known.
+    /// A cell with a known value of the metric.
     private record Point(Map<String, String> values, double number) {}
 
-    /// @param cells the values of each cell
-    /// @param numbers the number of each cell; not a number where it has none
-    /// @return nothing if the number is the same in all cells
+    /// @param cells the settings of each cell
+    /// @param numbers the metric's value in each cell; NaN where there is none
+    /// @return empty if the value is the same in all cells
     public static Optional<Influence> of(
             List<SequencedMap<String, String>> cells, double... numbers) {
         var points =
@@ -84,14 +83,14 @@ public record Influence(SequencedMap<String, Double> settings, List<Pair> togeth
             }
         }
         double values = points.stream().map(point -> point.values().get(path)).distinct().count();
-        // As if each group had all values.
+        // Scale as if each group contained every value of the setting.
         return weight == 0
                 ? Optional.empty()
                 : Optional.of(weighted / weight * (values - 1) / values);
     }
 
-    /// What is left of the variance of a number if no more is due to two settings than to one and
-    /// then to the other.
+    /// The variance due to the interaction of two settings: the part that their additive effects do
+    /// not explain.
     private static double together(List<Point> points, String one, String other) {
         var ones = thinned(points, one);
         var others = thinned(points, other);
@@ -140,7 +139,7 @@ public record Influence(SequencedMap<String, Double> settings, List<Pair> togeth
                 .toList();
     }
 
-    /// The cells that agree in all but some settings.
+    /// Groups the cells that agree in all settings except the given ones.
     private static Collection<List<Point>> groups(List<Point> points, List<String> but) {
         var groups = new LinkedHashMap<Map<String, String>, List<Point>>();
         for (var point : points) {

@@ -15,9 +15,10 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
 
-/// Which settings some numbers depend on, the most important number first.
+/// The sensitivity analyses ([Influence]) of several metrics in a parameter sweep, rendered as a
+/// text, HTML or JSON table of the variance that each setting explains.
 ///
-/// @param numbers the influence on each number, by its name
+/// @param numbers the analysis of each metric by name, the most important first
 public record Influences(SequencedMap<String, Influence> numbers) {
 
     private static final String NOTHING = "none";
@@ -30,7 +31,7 @@ public record Influences(SequencedMap<String, Influence> numbers) {
         numbers = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(numbers));
     }
 
-    /// Whether there are two settings or more, of which one may matter more than another.
+    /// Whether there are fewer than two settings, so that there is nothing to compare.
     public boolean isEmpty() {
         return settings().size() < 2;
     }
@@ -41,7 +42,7 @@ public record Influences(SequencedMap<String, Influence> numbers) {
         return settings;
     }
 
-    /// As text: a line for each setting, with the numbers that it is behind.
+    /// The table as text: one line per setting, with the metrics that it affects.
     public List<String> lines() {
         var rows = new ArrayList<List<String>>();
         rows.add(List.of("setting", "variance explained"));
@@ -58,8 +59,8 @@ public record Influences(SequencedMap<String, Influence> numbers) {
         return lines;
     }
 
-    /// The numbers that depend on a setting, in their order; those of which it is behind no more
-    /// than a little only if there are no others.
+    /// The metrics that a setting affects, in order. Weak effects are included only if there are no
+    /// others.
     private List<Map.Entry<String, Influence>> behind(String setting) {
         for (double least : new double[] {LITTLE, Double.MIN_VALUE}) {
             var found =
@@ -83,12 +84,12 @@ public record Influences(SequencedMap<String, Influence> numbers) {
         return share == 0 ? NOTHING : percent(share);
     }
 
-    /// Without digits that cells do not give.
+    /// Rounds to whole percent, since the estimate is no more precise.
     private static String percent(double share) {
         return share < 0.01 ? "< 1 %" : Quantity.count(Math.round(100 * share)) + " %";
     }
 
-    /// The settings that act together, a sentence for each two.
+    /// One sentence for each pair of interacting settings.
     private List<String> together() {
         var sentences = new ArrayList<String>();
         numbers.forEach((number, influence) ->
@@ -105,7 +106,7 @@ public record Influences(SequencedMap<String, Influence> numbers) {
         return sentences.subList(0, Math.min(MOST_PAIRS, sentences.size()));
     }
 
-    /// As part of a page.
+    /// Writes the table as part of an HTML report.
     public void write(Html html) {
         html.raw("<p class=\"look\">The fraction of the variance between cells explained by each");
         html.raw(
@@ -138,7 +139,6 @@ public record Influences(SequencedMap<String, Influence> numbers) {
         html.raw("</" + tag.substring(0, 2) + ">");
     }
 
-    /// As JSON.
     public JsonObject json() {
         var json = new JsonObject();
         numbers.forEach((number, influence) -> {

@@ -9,11 +9,12 @@ import io.faultline.scenario.sweep.SweepCells.Found;
 
 import java.util.List;
 
-/// The part of the page of a sweep that has the percentiles of latencies in each cell, of all its
-/// runs together. A mean of percentiles, which is elsewhere on the page, hides what is rare.
+/// Renders the latency percentile tables of a sweep's HTML report. Each cell's percentiles are
+/// computed from the pooled samples of all its runs, because the mean of per-run percentiles, shown
+/// elsewhere in the report, hides the tail.
 ///
-/// @param cells those that have runs
-/// @param metrics the latencies, what differs most first
+/// @param cells the cells that have runs
+/// @param metrics the metric names, the largest difference first; only latencies are shown
 record LatencyTables(List<Found> cells, List<String> metrics) {
 
     private static final int MOST_ROWS = 100;

@@ -30,23 +30,24 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/// Runs a scenario with many values of some settings. Every cell is run with the same seeds, so
-/// that cells differ by their settings and not by chance.
+/// The [Planner] behind `faultline sweep`: runs a scenario for many combinations of setting values,
+/// called cells. Every cell runs with the same seeds, so that differences come from the settings
+/// and not from randomness.
 ///
-/// Runs are read again from the log for the report, so what is reported is the same in one go or
-/// resumed, on one core or many.
+/// The report rereads the runs from the log, so it does not depend on parallelism or on whether the
+/// sweep was resumed.
 public final class Sweep implements Planner {
 
     private final Plan plan;
     private boolean isPlanned;
 
-    /// A point of the sweep.
+    /// One combination of setting values.
     ///
-    /// @param number its position, from 0
-    /// @param values the value of each setting that is varied
-    /// @param scenario the scenario with these values; empty where it cannot be run
-    /// @param replay the command that repeats a run, but for its seed
-    /// @param skipped why it cannot be run; empty where it can
+    /// @param number the cell's index, from 0
+    /// @param values the value of each varied setting
+    /// @param scenario the scenario with these values; empty if the cell cannot be run
+    /// @param replay the command that reproduces a run, without the seed
+    /// @param skipped why the cell cannot be run; empty if it can
     public record Cell(
             int number,
             SequencedMap<String, String> values,
@@ -58,7 +59,7 @@ public final class Sweep implements Planner {
             values = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(values));
         }
 
-        /// Its values, as in `suspect=3s topology.partitions=4`.
+        /// The cell's values, as in `suspect=3s topology.partitions=4`.
         public String words() {
             return values.entrySet().stream()
                     .map(value -> value.getKey() + "=" + value.getValue())
@@ -70,13 +71,13 @@ public final class Sweep implements Planner {
         }
     }
 
-    /// What is run.
+    /// The cells and seeds of a sweep.
     ///
     /// @param name the name of the scenario
-    /// @param classPath where classes are that the scenario names, as in [Task]
+    /// @param classPath the class path for classes that the scenario names, as in [Task]
     /// @param cells the cells
-    /// @param leftOut how many further cells there could have been that are not wanted
-    /// @param seeds the seeds of every cell; a part of them stands for that part of all runs
+    /// @param leftOut the number of combinations that constraints excluded
+    /// @param seeds the seeds of every cell; a partial set selects the same fraction of all runs
     public record Plan(
             String name, List<String> classPath, List<Cell> cells, int leftOut, Seeds seeds) {
 
@@ -85,11 +86,11 @@ public final class Sweep implements Planner {
         }
 
         /// @param name the name of the scenario
-        /// @param classPath where classes are that the scenario names, as in [Task]
-        /// @param points the values of each cell that there could be
-        /// @param wanted whether there shall be a cell with these values
-        /// @param read reads the scenario with these values
-        /// @param replay the command that repeats a run with these values, but for its seed
+        /// @param classPath the class path for classes that the scenario names, as in [Task]
+        /// @param points the candidate combinations of values
+        /// @param wanted whether a combination becomes a cell
+        /// @param read parses the scenario with a combination of values
+        /// @param replay the command that reproduces a run with a combination, without the seed
         /// @param seeds the seeds of every cell
         public static Plan of(
                 String name,
@@ -107,11 +108,11 @@ public final class Sweep implements Planner {
             return new Plan(name, classPath, cells, points.size() - chosen.size(), seeds);
         }
 
-        /// The same with one more cell before all others: the scenario as it is. A cell in which
-        /// nothing is other than there is left out.
+        /// A copy with the unmodified scenario as the first cell. Other cells that equal the
+        /// unmodified scenario are dropped.
         ///
-        /// @param axes what the others vary
-        /// @param replay the command that repeats a run of it, but for its seed
+        /// @param axes the settings that the other cells vary
+        /// @param replay the command that reproduces a run of the first cell, without the seed
         public Plan after(Written written, List<Axis> axes, String replay) {
             var scenario = written.scenario();
             var text = ScenarioWriter.write(scenario);
@@ -141,13 +142,13 @@ public final class Sweep implements Planner {
             return new Plan(name, classPath, all, leftOut, seeds);
         }
 
-        /// The same with other seeds.
+        /// A copy with other seeds.
         public Plan with(Seeds other) {
             return new Plan(name, classPath, cells, leftOut, other);
         }
 
-        /// The seeds that a cell is run with. If these are a part of all runs, each cell has
-        /// others.
+        /// The seeds of a cell. If the sweep is split across machines, each cell gets a different
+        /// subset.
         Seeds seeds(Cell cell) {
             return seeds.dealtAgain(cell.number());
         }
@@ -165,7 +166,7 @@ public final class Sweep implements Planner {
                                     Task.isSampled(seed, Task.SAMPLED)));
         }
 
-        /// How many runs there will be.
+        /// The total number of runs.
         public long size() {
             return cells.stream()
                     .filter(cell -> !cell.isSkipped())
@@ -173,7 +174,7 @@ public final class Sweep implements Planner {
                     .sum();
         }
 
-        /// How many of them there are in a log.
+        /// The number of planned runs that a log already contains.
         public long done(RunLog log) {
             return cells.stream()
                     .flatMapToLong(cell ->
@@ -182,8 +183,8 @@ public final class Sweep implements Planner {
                     .sum();
         }
 
-        /// What the folder of the sweep keeps of it, a line for each cell: all that its runs depend
-        /// on, but for their seeds.
+        /// The plan as stored in the sweep's directory, one line per cell: everything that the runs
+        /// depend on except their seeds.
         public String text(String version) {
             return cells.stream()
                     .map(cell ->
@@ -234,7 +235,7 @@ public final class Sweep implements Planner {
                         .iterator();
     }
 
-    /// Every run is made, whatever the others find.
+    /// A sweep never ends early.
     @Override
     public Optional<Ending> learn(Supplier<RunRecord> run) {
         return Optional.empty();

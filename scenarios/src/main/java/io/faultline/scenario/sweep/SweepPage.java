@@ -18,14 +18,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// `sweep.html`: what differs between the cells of a sweep. With one setting that is varied there
-/// is a line for each metric that differs, with two a map; the table of cells has any number.
+/// Renders `sweep.html`, the HTML report of a parameter sweep. Each metric that differs between
+/// cells gets a line chart if one setting is varied, or a heat map if two are; a table lists the
+/// cells for any number of settings.
 ///
-/// @param report what was found
-/// @param plan what was run
-/// @param cells what the runs have found
-/// @param contrasts what differs, what differs most first
-/// @param howFar how far it is, if it goes on
+/// @param report the results of the sweep
+/// @param plan the cells and seeds
+/// @param cells the statistics of each cell
+/// @param contrasts the metrics that differ, the largest difference first
+/// @param howFar a description of the progress, if the sweep is still running
 public record SweepPage(
         SweepReport report,
         Sweep.Plan plan,
@@ -41,14 +42,14 @@ public record SweepPage(
     private static final int MOST_COLUMNS = 5;
     private static final int MOST_COMMANDS = 8;
 
-    /// A number of the cells, as it is drawn.
+    /// The chart data of one statistic.
     ///
-    /// @param alike what else has the same numbers
-    /// @param means by position of the cell; nothing where it has none
+    /// @param alike the names of other statistics with identical values
+    /// @param means by cell index; empty where a cell has no value
     private record Shown(
             String name, List<String> alike, Scale scale, List<Optional<Point>> means) {
 
-        /// @param low the lower end of the interval; the number itself where there is none
+        /// @param low the lower confidence bound; the mean itself if there is no interval
         record Point(double mean, double low, double high) {}
 
         static Shown of(Contrast contrast) {
@@ -66,7 +67,7 @@ public record SweepPage(
                             .toList());
         }
 
-        /// The share of runs that violate something, if it is not the same in all cells.
+        /// The fraction of runs with a violation, unless it is the same in all cells.
         static Optional<Shown> violated(List<Found> cells) {
             var shares =
                     cells.stream()
@@ -84,7 +85,7 @@ public record SweepPage(
                     : Optional.empty();
         }
 
-        /// Where a number lies between the smallest and the largest.
+        /// A point's position between the smallest and the largest mean, from 0 to 1.
         double place(Point point) {
             var all = means.stream().flatMap(Optional::stream).mapToDouble(Point::mean);
             var ends = all.summaryStatistics();
@@ -93,7 +94,6 @@ public record SweepPage(
         }
     }
 
-    /// The page.
     String html() {
         return CampaignHtml.page("sweep: " + plan.name(), howFar, this::fill);
     }
@@ -191,7 +191,7 @@ public record SweepPage(
         int paths = paths().size();
         long rows = values(0).size();
         long columns = paths == 2 ? values(1).size() : 1;
-        // Of a Latin hypercube, most of a map would be empty.
+        // For a Latin hypercube sample, most of a heat map would be empty.
         boolean isMap = paths == 2 && rows * columns <= 2L * plan.cells().size();
         if (shown.isEmpty() || cells.compared() < 2) {
             html.raw("<div class=\"card\">");
@@ -239,7 +239,7 @@ public record SweepPage(
                         + " difference are omitted.";
     }
 
-    /// The values of a setting, in the order in which they came first.
+    /// The values of a setting, in order of first appearance.
     private List<String> values(int path) {
         var name = paths().get(path);
         return List.copyOf(

@@ -23,11 +23,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/// What a sweep has found: `sweep.json` with every run and every number of every cell, the tables
-/// with the same, and a text. docs/reference/files.md describes the files.
+/// The results of a parameter sweep, computed from its run log: per-cell statistics, the metrics
+/// that differ, and the sensitivity to each setting. Rendered as `sweep.json`, CSV tables, HTML and
+/// terminal text. `docs/reference/files.md` describes the files.
 public final class SweepReport {
 
-    /// Goes up when a reader of the files could break.
+    /// Incremented when a change to the files could break a reader.
     public static final int SCHEMA_VERSION = 1;
 
     private static final int MOST_SHOWN = 3;
@@ -42,9 +43,9 @@ public final class SweepReport {
     private final List<Contrast> contrasts;
     private final Influences influences;
 
-    /// @param plan what was run
-    /// @param log its runs
-    /// @param version the version of the product
+    /// @param plan the cells and seeds
+    /// @param log the recorded runs
+    /// @param version the Faultline version
     public SweepReport(Sweep.Plan plan, RunLog log, String version) {
         this.plan = plan;
         this.log = log;
@@ -58,20 +59,20 @@ public final class SweepReport {
         return version;
     }
 
-    /// Whether every run was made.
+    /// Whether every planned run has finished.
     public boolean isComplete() {
         return plan.done(log) == plan.size();
     }
 
-    /// What is wrong with the sweep itself.
+    /// A run that makes the sweep itself fail, because it broke down or was nondeterministic.
     ///
     /// @param exitCode the exit code of the run
-    /// @param finding what was found in it
-    /// @param command the command that repeats it
+    /// @param finding a description of the problem
+    /// @param command the command that reproduces the run
     public record Fault(int exitCode, String finding, String command) {}
 
-    /// What is wrong with the sweep itself, the worst of it: a run that broke down or could not be
-    /// repeated. What the runs found is what the sweep was made for.
+    /// The most severe run that broke down or was nondeterministic. Violations do not count, since
+    /// measuring them is the purpose of a sweep.
     public Optional<Fault> worst() {
         return cells.all().stream()
                 .flatMap(found ->
@@ -106,7 +107,7 @@ public final class SweepReport {
         return object().text();
     }
 
-    /// `sweep.json`: JSON that people can read.
+    /// Writes `sweep.json` as formatted JSON.
     public void writeJson(OutputStream out) {
         object().write(out);
     }
@@ -234,7 +235,7 @@ public final class SweepReport {
         return String.join("\n", lines) + "\n";
     }
 
-    /// Which settings matter for what differs.
+    /// The sensitivity analysis of each metric that differs.
     private static Influences influences(List<Contrast> contrasts, SweepCells cells) {
         var values = cells.runnable().stream().map(found -> found.cell().values()).toList();
         var numbers = new LinkedHashMap<String, Influence>();
@@ -252,9 +253,9 @@ public final class SweepReport {
         return influences;
     }
 
-    /// What was run, and how much of it.
+    /// The scenario name, the seeds, and the progress if the sweep is incomplete.
     ///
-    /// @param goesOn whether the sweep still runs
+    /// @param goesOn whether the sweep is still running
     String headline(boolean goesOn) {
         return plan.name()
                 + ", "
@@ -276,7 +277,7 @@ public final class SweepReport {
                 : Quantity.count(plan.seeds().count(), "seed");
     }
 
-    /// How many cells are not wanted, if there are any.
+    /// A sentence about the cells that constraints excluded, if any.
     Optional<String> leftOut() {
         return plan.leftOut() == 0
                 ? Optional.empty()
@@ -289,9 +290,9 @@ public final class SweepReport {
                                         : " do not meet the constraints and are excluded"));
     }
 
-    /// `sweep.html`.
+    /// Renders `sweep.html`.
     ///
-    /// @param howFar how far it is, if it goes on
+    /// @param howFar a description of the progress, if the sweep is still running
     public String page(Optional<String> howFar) {
         return new SweepPage(this, plan, cells, contrasts, howFar).html();
     }

@@ -13,8 +13,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// Axes in the setting names of the real system whose preset a scenario uses. Without a preset,
-/// axes stay as they are.
+/// Translates the axes (varied settings) of a sweep or tuning from model settings to the
+/// configuration settings of the real system whose preset the scenario uses, so that results can be
+/// applied to that system. Without a preset, axes are unchanged.
 public final class SystemAxes {
 
     private static final String DETECTOR = "protocol.detector";
@@ -35,7 +36,8 @@ public final class SystemAxes {
                 : DETECTOR;
     }
 
-    /// As [Axis#around], with the system's settings instead of those that are derived from them.
+    /// Like [Axis#around], but varies the system's settings instead of the model settings that are
+    /// derived from them.
     public List<Axis> around(Source source, String path) {
         var names = written.systemSetting(path).map(List::of).orElseGet(() -> behind(path));
         if (names.isEmpty() || system.isEmpty()) {
@@ -79,7 +81,7 @@ public final class SystemAxes {
     /// Replaces each axis of a model setting that mirrors a setting of the system by that setting.
     /// The real system cannot change one of its derived values alone.
     ///
-    /// @param remarks is told of each replacement
+    /// @param remarks receives a message for each replacement
     public List<Axis> restated(List<Axis> axes, Consumer<String> remarks) {
         var byPath = new LinkedHashMap<String, Axis>();
         for (var axis : axes) {

@@ -9,21 +9,18 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Which of the settings that were tried are the best.
+/// Selects the best of the candidate settings that `tune` has tried, by finding the knee of the
+/// Pareto front of their costs.
 ///
-/// Of those that reach the goals, the runs that fail least come first. Of these, some have less of
-/// one cost and more of another. The choice is the knee of that front: the settings that are
-/// closest to having the least of each cost, where the range of each cost on the front counts as 1.
-/// A cost that varies by less than 1% on the front is ignored there. If several are as close, the
-/// first cost decides.
+/// Among the candidates that meet the goals, only those with the lowest failure rate are
+/// considered. The knee is the candidate closest to the minimum of every cost, with each cost
+/// normalised to its range on the front; a cost that varies by less than 1% is ignored. Ties are
+/// broken by the costs in order, then by the fewest changes to the current settings, and then by
+/// the smallest margin to the goals, since events too rare for the seeds to show are rarer there.
 ///
-/// Of equal ones, those are taken that change the fewest of today's settings, and of these the ones
-/// that are closest to the goals: what is too rare for the seeds to show is rarer then.
-///
-/// @param reached the settings that reach all goals
-/// @param front those of all settings that no other ones beat: none has less of one cost, or more
-///   margin to a goal, without having more or less of another
-/// @param chosen the best; nothing if none reach the goals
+/// @param reached the candidates that meet all goals
+/// @param front the Pareto front of all candidates, over the costs and the margins to the goals
+/// @param chosen the best candidate; empty if none meets the goals
 record Choice(List<Trial> reached, List<Trial> front, Optional<Trial> chosen) {
 
     private static final int MOST_RIVALS = 8;
@@ -32,7 +29,7 @@ record Choice(List<Trial> reached, List<Trial> front, Optional<Trial> chosen) {
 
     static final Choice NONE = new Choice(List.of(), List.of(), Optional.empty());
 
-    /// Settings and their costs; less of each is better.
+    /// A candidate and its costs; lower is better.
     private record Point(Trial trial, double... costs) {
 
         boolean beats(Point other) {
@@ -47,7 +44,7 @@ record Choice(List<Trial> reached, List<Trial> front, Optional<Trial> chosen) {
         }
     }
 
-    /// Settings that reach the goals and that no others beat, the best first.
+    /// The non-dominated candidates that meet the goals, the chosen one first.
     List<Trial> rivals() {
         return Stream.concat(chosen.stream(), front.stream().filter(reached::contains))
                 .distinct()
@@ -90,7 +87,7 @@ record Choice(List<Trial> reached, List<Trial> front, Optional<Trial> chosen) {
                         .map(Distance::trial));
     }
 
-    /// Those that have the least of the first cost, and of them those with the least of the next.
+    /// The candidates whose costs are lexicographically smallest.
     private static List<Trial> first(List<Trial> trials, List<Cost> costs) {
         var left = trials;
         for (var cost : costs) {
@@ -111,7 +108,7 @@ record Choice(List<Trial> reached, List<Trial> front, Optional<Trial> chosen) {
         return trial.atBest(Figure.FAILING).orElse(0);
     }
 
-    /// Those that have all costs.
+    /// The candidates that have a value for every cost.
     private static List<Point> points(List<Trial> trials, List<Cost> costs) {
         return trials.stream()
                 .filter(trial -> costs.stream().allMatch(cost -> cost.atBest(trial).isPresent()))
@@ -137,7 +134,7 @@ record Choice(List<Trial> reached, List<Trial> front, Optional<Trial> chosen) {
 
     private record Distance(Trial trial, double value) {}
 
-    /// How far each is from having the least of each cost.
+    /// Each candidate's squared, normalised distance from the minimum of all costs.
     ///
     /// @param negligible the fraction by which a cost must vary in order to count
     private static List<Distance> distances(List<Point> front, double negligible) {

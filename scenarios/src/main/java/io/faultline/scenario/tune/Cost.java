@@ -8,20 +8,21 @@ import java.util.List;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
 
-/// What settings shall have as little of as possible, or as much.
+/// An optimisation objective of `tune`: a metric or statistic, such as `detection.latency mean`, to
+/// minimise or maximise.
 ///
-/// @param figure a number that every run may have
-/// @param most whether more of it is better
+/// @param figure the metric or statistic
+/// @param most whether to maximise it
 public record Cost(Figure figure, boolean most) {
 
-    /// What `mistakes` stands for, the gravest first: what a detector takes for a failure, although
-    /// a node is there or comes back by itself.
+    /// The metrics that `mistakes` expands to, the most severe first: a detector suspects a node,
+    /// or declares it failed, although the node is up or would recover by itself.
     private static final List<String> MISTAKES =
             List.of("false.failures", "unnecessary.failures", "false.suspicions");
 
-    /// Reads what shall be small or great: metrics, statistics of them, or a word for some.
+    /// Parses objectives: metrics, statistics of metrics, or the shorthand `mistakes`.
     ///
-    /// @throws IllegalArgumentException with a sentence that says what would be right
+    /// @throws IllegalArgumentException if one is invalid; the message gives the correct form
     public static List<Cost> parseAll(List<String> texts, boolean most) {
         return texts.stream()
                 .map(String::strip)
@@ -54,14 +55,14 @@ public record Cost(Figure figure, boolean most) {
                 most);
     }
 
-    /// What it is in some runs, as a number that is better if it is smaller; nothing if they have
-    /// none.
+    /// The objective's value for a candidate, negated if maximised so that lower is better; empty
+    /// if the runs have no value.
     OptionalDouble of(Trial trial) {
         var value = trial.value(figure);
         return most && value.isPresent() ? OptionalDouble.of(-value.getAsDouble()) : value;
     }
 
-    /// The same, if as little of it as possible comes of the runs that are still to be made.
+    /// Like [#of], but when minimising, assumes the best case for the candidate's remaining runs.
     OptionalDouble atBest(Trial trial) {
         return most ? of(trial) : trial.atBest(figure);
     }

@@ -22,17 +22,18 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Other values in a file that was written by hand: all else stays, comments included.
+/// Writes tuned values into the text of a hand-written scenario file, preserving its layout and
+/// comments. Replaces scalars at their source positions, and parses the result to verify that it
+/// means the intended scenario.
 final class Edit {
 
     private Edit() {}
 
-    /// The file with other values.
+    /// Returns the file's text with the new values.
     ///
-    /// @param values by the names of parameters or the paths of settings
-    /// @param scenario what it has to mean then, with nothing left to defaults
-    /// @return nothing if the values are not all there to be replaced, or if the file needs others
-    ///   beside it
+    /// @param values by parameter name or setting path
+    /// @param scenario the intended result, with all defaults spelled out
+    /// @return empty if a value cannot be replaced in place, or if the file depends on other files
     static Optional<String> of(Source written, Map<String, String> values, String scenario) {
         var places = new HashMap<String, Scalar>(); // never iterated
         if (!(YamlReader.read(written.name(), written.text(), new Problems()).orElse(null)
@@ -102,7 +103,7 @@ final class Edit {
         }
     }
 
-    /// The last place comes first, so that the others stay where they are.
+    /// Applies the replacements from right to left, so that the remaining columns stay valid.
     private static Optional<String> replaced(String text, List<Map.Entry<Scalar, String>> values) {
         var lines = new ArrayList<>(List.of(text.split("\n", -1)));
         values.sort(

@@ -13,18 +13,18 @@ import io.faultline.scenario.compare.Figure;
 
 import java.util.regex.Pattern;
 
-/// What settings have to reach, such as `detection.latency p99<400ms`: a threshold on all runs
-/// together.
+/// A constraint that the settings recommended by `tune` must meet, such as `detection.latency
+/// p99<400ms`. The threshold applies to the pooled measurements of all runs of a candidate.
 ///
-/// @param threshold the bound
+/// @param threshold the metric, statistic and bound
 public record Goal(Threshold threshold) {
 
     private static final Pattern SYNTAX =
             Pattern.compile("\\s*([^\\s{}<>=]+(?:\\s*\\{[^{}]*})?)(.*)");
 
-    /// Reads a goal.
+    /// Parses a goal.
     ///
-    /// @throws IllegalArgumentException with a sentence that says what would be right
+    /// @throws IllegalArgumentException if it is invalid; the message gives the correct form
     public static Goal parse(String text) {
         var parts = SYNTAX.matcher(text);
         if (!parts.matches()) {
@@ -35,27 +35,27 @@ public record Goal(Threshold threshold) {
         return new Goal(Threshold.parse(Part.parse(parts.group(1)), parts.group(2).strip()));
     }
 
-    /// What is bounded.
+    /// The statistic that the goal bounds.
     public Figure figure() {
         return new Figure((threshold.part().name() + " " + threshold.statistic()).strip());
     }
 
-    /// What is bounded, as something to have little or much of.
+    /// An objective that improves as the margin to the bound grows.
     Cost margin() {
         return new Cost(figure(), asksForMore());
     }
 
-    /// Whether some runs reach it together. Runs with nothing to measure do not.
+    /// Whether a candidate's pooled runs meet the goal; false if they measured nothing.
     boolean isReached(Trial trial) {
         var value = trial.value(figure());
         return value.isPresent()
                 && threshold.comparison().holds(value.getAsDouble(), threshold.bound());
     }
 
-    /// Whether further runs would have to be other than those there are, by more than chance, to
-    /// reach it.
+    /// Whether a candidate's runs so far miss the goal so clearly that further runs are
+    /// statistically unlikely to meet it.
     ///
-    /// @param all how many runs there will be
+    /// @param all the total number of planned runs
     boolean isHopeless(Trial trial, int all) {
         if (!asksForMore() && trial.all(figure()).orElse(null) instanceof Tally sum) {
             return sum.count() > threshold.bound() * all; // It can only become more.
@@ -69,7 +69,7 @@ public record Goal(Threshold threshold) {
                 };
     }
 
-    /// @param share how many of the samples do not exceed what is bounded
+    /// @param share the bounded quantile, from 0 to 1
     private boolean isHopeless(Trial trial, double share) {
         var all = trial.all(figure());
         if (!(all.orElse(null) instanceof Samples samples) || samples.isEmpty()) {
@@ -103,7 +103,7 @@ public record Goal(Threshold threshold) {
         return bound < mean.low() || bound > mean.high();
     }
 
-    /// Whether it asks for more, and not for less.
+    /// Whether the threshold is a lower bound.
     private boolean asksForMore() {
         return threshold.comparison() == Comparison.MORE
                 || threshold.comparison() == Comparison.AT_LEAST;

@@ -11,9 +11,9 @@ import java.util.function.Function;
 
 /// Keeps `tune` from recommending settings that `lint` rejects.
 ///
-/// A contradiction of today's settings that a cell leaves exactly as it is does not count against
-/// that cell: the varied settings have no part in it. Cells are linted on demand, since a rule may
-/// take longer than a run.
+/// A contradiction that already exists in the current settings, and that a candidate cell leaves
+/// unchanged, does not count against that cell. Cells are linted on demand, since a rule may take
+/// longer than a run.
 final class LintGate {
 
     private final Cell today;

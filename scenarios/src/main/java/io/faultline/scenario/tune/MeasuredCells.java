@@ -18,8 +18,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Makes the runs of a tuning measure its goals and costs. A run measures a tagged metric only if a
-/// threshold names it, so each gets a threshold that cannot be violated.
+/// Ensures that the runs of `tune` measure the metrics in its goals and objectives. A run measures
+/// a tagged metric only if a threshold names it, so each candidate scenario gets an always-true
+/// threshold for each such metric.
 public final class MeasuredCells {
 
     private MeasuredCells() {}

@@ -18,14 +18,13 @@ import java.util.function.Supplier;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
-/// How a figure of all runs together differs between two settings. Goals are judged by it: by the
-/// 99th percentile of the samples of all runs, for example, and not by the mean of those of each
-/// run.
+/// A paired statistical comparison of two settings in `tune`, on a statistic of the pooled samples
+/// of all runs: for example, the 99th percentile of all samples, not the mean of per-run
+/// percentiles.
 ///
-/// No formula gives its distribution, so chance is tried out. If both settings were the same, the
-/// runs with one seed could as well be swapped; that shows how likely so large a change is (Fisher
-/// 1935, Pitman 1937). What other seeds would give is seen from pairs that are drawn from these
-/// again and again (Efron 1979).
+/// Such a statistic has no closed-form distribution. The p-value comes from a permutation test that
+/// swaps the two runs of a seed (Fisher 1935, Pitman 1937), and the confidence interval from a
+/// bootstrap over the pairs (Efron 1979).
 record Pooled(
         Figure figure,
         int pairs,
@@ -38,10 +37,10 @@ record Pooled(
     private static final int DRAWS = 1000;
     private static final double MISSED = 0.05;
 
-    /// With fewer samples beyond a percentile, no drawing says how far others may lie.
+    /// With fewer samples beyond a percentile, the bootstrap gives no reliable interval.
     private static final int FEW = 10;
 
-    /// Runs with one seed.
+    /// The two runs with one seed.
     private record Pair(Measurement before, Measurement after) {
 
         Pair swapped() {
@@ -49,8 +48,8 @@ record Pooled(
         }
     }
 
-    /// @param before what was found in each run with the first settings
-    /// @param after the same of the second, in the order of the same seeds
+    /// @param before the measurement of each run with the first settings
+    /// @param after the measurements with the second settings, in the same seed order
     static Pooled of(
             Figure figure, List<? extends Measurement> before, List<? extends Measurement> after) {
         var pairs = new ArrayList<Pair>();
@@ -128,7 +127,7 @@ record Pooled(
                 .sum();
     }
 
-    /// Whether all runs together have as much of it.
+    /// Whether the pooled values are equal.
     @Override
     public boolean isNone() {
         return from == to;

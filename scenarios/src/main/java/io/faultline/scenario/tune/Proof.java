@@ -10,15 +10,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Whether the best settings are better than today's: both with the same seeds, which had no say in
-/// the choice. What may differ by chance counts for nothing.
+/// Validates the result of `tune`: compares the best settings with the current ones on the same
+/// held-out seeds, which played no part in the selection. Only statistically significant
+/// differences count towards the [Verdict].
 ///
-/// @param today the runs with today's settings
-/// @param best those with the best
-/// @param goals what is to be reached
-/// @param costs what shall be small
-/// @param differences how each figure differs
-/// @param shown the figures that do not differ by chance
+/// @param today the runs with the current settings
+/// @param best the runs with the best settings
+/// @param goals the constraints to meet
+/// @param costs the objectives to optimise
+/// @param differences the comparison of each statistic
+/// @param shown the statistics that differ significantly
 record Proof(
         Trial today,
         Trial best,
@@ -52,8 +53,8 @@ record Proof(
         return goals.stream().filter(goal -> !goal.isReached(best)).findFirst();
     }
 
-    /// What is better with the best settings: a goal that today's miss, fewer runs that fail, or a
-    /// cost.
+    /// Describes the first improvement: a goal that the current settings miss, a lower failure
+    /// rate, or an objective.
     Optional<String> gain() {
         var missedToday = goals.stream().filter(goal -> !goal.isReached(today)).toList();
         return Stream.of(
@@ -65,7 +66,7 @@ record Proof(
                 .findFirst();
     }
 
-    /// What is worse with them: more runs fail, or a cost is higher.
+    /// Describes the first regression: a higher failure rate, or a worse objective.
     Optional<String> price() {
         return Stream.concat(Stream.of(new Cost(Figure.FAILING, false)), costs.stream())
                 .flatMap(cost -> less(new Cost(cost.figure(), !cost.most())))
@@ -81,7 +82,7 @@ record Proof(
                                         .formatted(figure, figure.written(value)));
     }
 
-    /// What the best have less of, in words, if they have.
+    /// Describes the significant improvement in an objective, if there is one.
     private Stream<String> less(Cost cost) {
         return differences.stream()
                 .filter(difference -> difference.figure().equals(cost.figure()))
