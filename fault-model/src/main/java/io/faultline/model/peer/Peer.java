@@ -39,11 +39,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// A node that looks after itself and the others.
+/// The actor that detects and resolves failures on one node in peer-to-peer recovery, without a
+/// coordinator.
 ///
-/// It knows who takes part, and from whom it has heard when. If it hears from too few, those who
-/// are silent are an incident, about which it tries one remedy after the other. A first message
-/// from one of them brings all of them back.
+/// It keeps a membership view, and the time at which it last heard from each peer. If it hears from
+/// less than a quorum, it opens a [PeerIncident] for the silent peers and escalates through
+/// [Remedies]. A message from any one of those peers readmits their whole group.
 @Entity
 public final class Peer extends Actor implements Witness {
 
@@ -56,13 +57,12 @@ public final class Peer extends Actor implements Witness {
     private final LastHeard heard;
     private List<Peer> all = List.of();
 
-    // Who takes part, and who does so no more. It outlives a crash.
+    // Durable state: the membership view, and the peers excluded permanently.
     private NetworkView view;
     private final BitSet banished = new BitSet();
     private long said;
 
-    // The groups without which it goes on, those that it has given up, and what it does about
-    // others.
+    // Volatile state: the groups excluded for now, the groups given up on, and the open incidents.
     private final List<BitSet> apart = new ArrayList<>();
     private final List<BitSet> givenUp = new ArrayList<>();
     private final List<PeerIncident> incidents = new ArrayList<>();
@@ -87,26 +87,26 @@ public final class Peer extends Actor implements Witness {
         this.view = NetworkView.of(known);
     }
 
-    /// Introduces the others, in order of their nodes.
+    /// Sets all peers, in node order.
     @NonEvent
     public void meet(List<Peer> all) {
         this.all = all;
     }
 
-    /// Gives it a log that it shares with the others.
+    /// Attaches this peer's replica of the shared log.
     @NonEvent
     void keep(LogReplica log) {
         this.log = Optional.of(log);
     }
 
-    /// It begins to look after itself and the others.
+    /// Starts the periodic tasks.
     public void start() {
         if (host().isUp()) {
             begin();
         }
     }
 
-    /// All have just been heard from, as it were: that gives them time.
+    /// Marks all peers as just heard, so that each gets a full timeout.
     private void begin() {
         heard.all(now());
         if (host().incarnation() == 1) {
@@ -128,8 +128,8 @@ public final class Peer extends Actor implements Witness {
         return turn.of(new PartitionId(index));
     }
 
-    /// Periods are counted from the start of the clock, so that peers do the same at the same time
-    /// if nodes are in step.
+    /// Schedules a call for the next multiple of the period on the node's clock, so that peers act
+    /// together unless their timers are staggered.
     private void every(long period, Turn turn, Runnable call) {
         long late = Math.floorMod(now() - host().phase(Duration.ofNanos(period)), period);
         whileUp(period - late, in(turn), call);
@@ -147,7 +147,7 @@ public final class Peer extends Actor implements Witness {
         return peers.stream().mapToObj(this::name).toList();
     }
 
-    /// Those who take part and without whom it does not go on.
+    /// The peers in the view that are not excluded, including this one.
     private BitSet participants() {
         var those = view.members();
         those.andNot(banished);
@@ -156,25 +156,25 @@ public final class Peer extends Actor implements Witness {
         return those;
     }
 
-    /// How many of those make a quorum.
+    /// The size of a quorum among the participants.
     @NonEvent
     int needed() {
         return settings.quorum().needed(participants().cardinality());
     }
 
-    /// Who takes part, as far as it knows.
+    /// The current membership view.
     @NonEvent
     NetworkView view() {
         return view;
     }
 
-    /// Another one knows of these.
+    /// Merges another peer's view into this one.
     @NonEvent
     void merge(NetworkView other) {
         learn(view.merge(other, settings.merge()));
     }
 
-    /// All of whom it knows, and with whom it has to do.
+    /// The peers in the view that are not permanently excluded.
     @NonEvent
     BitSet group() {
         var those = view.members();
@@ -182,7 +182,7 @@ public final class Peer extends Actor implements Witness {
         return those;
     }
 
-    /// Whether it hears from a quorum, and it is the first of all from whom it hears.
+    /// Whether this peer hears from a quorum, and has the lowest index among the peers it hears.
     @NonEvent
     boolean isFirst() {
         return near().nextSetBit(0) == index && hearsFromQuorum();
@@ -198,9 +198,9 @@ public final class Peer extends Actor implements Witness {
         return now() - heard.of(peer) > settings.silence().toNanos();
     }
 
-    // What it does again and again.
+    // Periodic tasks.
 
-    /// It is time to say that it is there.
+    /// Sends the periodic heartbeat.
     public void sayHello() {
         beat();
     }
@@ -224,7 +224,7 @@ public final class Peer extends Actor implements Witness {
         every(settings.heartbeat().toNanos(), Turn.DELIVERY, () -> this.sayHello());
     }
 
-    /// It is time to tell the next peer who takes part.
+    /// Gossips the membership view to the next peer.
     public void passOn() {
         push();
     }
@@ -243,7 +243,7 @@ public final class Peer extends Actor implements Witness {
         }
     }
 
-    /// It is time to look who is missing.
+    /// Checks for silent peers, and opens an incident if the quorum is lost.
     public void lookAround() {
         detect();
     }
@@ -264,7 +264,7 @@ public final class Peer extends Actor implements Witness {
         every(settings.detect().toNanos(), Turn.TIMER, () -> this.lookAround());
     }
 
-    /// It is time to look what has come of remedies.
+    /// Checks the progress of each incident's remedy.
     public void takeStock() {
         manage();
     }
@@ -278,7 +278,7 @@ public final class Peer extends Actor implements Witness {
         every(settings.manage().toNanos(), Turn.TIMER, () -> this.takeStock());
     }
 
-    /// It is time to forget what no longer counts.
+    /// Expires old strikes.
     public void tidyUp() {
         keepHouse();
     }
@@ -290,9 +290,9 @@ public final class Peer extends Actor implements Witness {
 
     // Incidents.
 
-    /// A peer is told that others are in trouble.
+    /// Opens an incident that is reported from outside.
     ///
-    /// @param isStuck whether no remedy comes to an end
+    /// @param isStuck whether every remedy hangs until its timeout
     public void report(Trouble trouble, List<Integer> peers, boolean isStuck) {
         if (host().isUp()) {
             var affected = new BitSet();
@@ -340,7 +340,7 @@ public final class Peer extends Actor implements Witness {
         }
     }
 
-    /// An emergency rollback is over.
+    /// Records the outcome of an emergency rollback.
     @NonEvent
     void wentBack(boolean successfully) {
         for (var incident : incidents) {
@@ -365,12 +365,12 @@ public final class Peer extends Actor implements Witness {
                         host().id(), names(peers), remedy, participants().cardinality(), needed()));
     }
 
-    /// One peer after the other is asked three times, after ever longer waits.
+    /// Schedules a probe. Each affected peer in turn gets three, with increasing backoff.
     private void awaitProbe(PeerIncident incident, int peer, int attempt) {
         whileUp(attempt * FIRST_WAIT, in(Turn.TIMER), () -> this.probe(incident, peer, attempt));
     }
 
-    /// It is time to ask a peer whether it is there.
+    /// Probes a peer, and schedules the next probe.
     public void probe(PeerIncident incident, int peer, int attempt) {
         if (incident.remedy != Remedy.ACTIVE_RECONNECTION || incident.outcome != Outcome.OPEN) {
             return;
@@ -412,7 +412,7 @@ public final class Peer extends Actor implements Witness {
         }
     }
 
-    // What others say.
+    // Incoming messages.
 
     @Override
     protected void handle(Message message) {
@@ -438,9 +438,9 @@ public final class Peer extends Actor implements Witness {
         }
     }
 
-    /// Something about the log has come from a peer.
+    /// Records that a log message has arrived from a peer.
     ///
-    /// @return whether it has anything to do with that one
+    /// @return false if the peer is permanently excluded
     @NonEvent
     boolean hears(int peer) {
         if (!banished.get(peer)) {
@@ -449,8 +449,8 @@ public final class Peer extends Actor implements Witness {
         return !banished.get(peer);
     }
 
-    /// @param takesPart whether that makes it one of those who take part; a view says itself who
-    ///   does
+    /// @param takesPart whether to add an unknown sender to the view; false for gossip, which
+    ///   carries its own view
     private void hearFrom(int peer, boolean takesPart) {
         boolean wasApart = givenUp.removeIf(group -> group.get(peer)) | isSilent(peer);
         heard.from(peer, now());
@@ -481,7 +481,7 @@ public final class Peer extends Actor implements Witness {
         }
     }
 
-    /// What separated a group is over, so the others of it will be heard from, too.
+    /// Marks a whole group as heard, since the network partition that separated it has healed.
     private void hearFromAll(BitSet group) {
         group.stream().forEach(peer -> heard.from(peer, now()));
     }
@@ -498,7 +498,7 @@ public final class Peer extends Actor implements Witness {
         hearFromAll(members);
     }
 
-    /// It has seen that another one cheats, and tells all others.
+    /// Records a strike against a cheating peer, and broadcasts the accusation.
     public void accuse(int accused) {
         if (host().isUp()) {
             said++;
@@ -524,7 +524,7 @@ public final class Peer extends Actor implements Witness {
         }
     }
 
-    /// It says that others are there, as if they said so themselves.
+    /// Starts to forge heartbeats for the given nodes.
     @Override
     @NonEvent
     public Runnable coverUp(Set<Integer> nodes, Runnable takesEffect) {
@@ -537,7 +537,7 @@ public final class Peer extends Actor implements Witness {
         covered = Set.of();
     }
 
-    // What becomes of its node.
+    // Node lifecycle.
 
     @Override
     @NonEvent
@@ -548,7 +548,7 @@ public final class Peer extends Actor implements Witness {
         strikes.clear();
     }
 
-    /// It says that it leaves, once.
+    /// Marks this peer as gone in its view, and gossips that once.
     @Override
     @NonEvent
     public void nodeLeaves() {

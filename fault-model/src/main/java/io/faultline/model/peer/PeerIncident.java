@@ -5,7 +5,8 @@ import io.faultline.model.observation.PeerObserved.Trouble;
 
 import java.util.BitSet;
 
-/// Trouble that a peer does something about.
+/// The state of one problem that a [Peer] is trying to resolve, such as a network partition: the
+/// affected peers, the current remedy and the number of remedies that have failed.
 final class PeerIncident {
 
     final long number;
@@ -19,16 +20,16 @@ final class PeerIncident {
     boolean isExhausted;
     Outcome outcome = Outcome.OPEN;
 
-    /// What has come of the remedy.
+    /// The outcome of the current remedy.
     enum Outcome {
         OPEN,
         SUCCEEDED,
         FAILED
     }
 
-    /// @param number counts the incidents of a peer
-    /// @param isStuck whether no remedy comes to an end
-    /// @param found and all other times in nanoseconds, as the clock of the node counts
+    /// @param number the sequence number among the peer's incidents
+    /// @param isStuck whether every remedy hangs until its timeout
+    /// @param found the detection time; all times are in nanoseconds on the node's monotonic clock
     PeerIncident(
             long number,
             Trouble trouble,

@@ -14,8 +14,9 @@ import io.faultline.model.quorum.Quorum;
 import java.time.Duration;
 import java.util.Optional;
 
-/// Nodes look after themselves: each finds out who is missing, and does something about it, without
-/// a coordinator.
+/// The `peers` section of a scenario, which configures peer-to-peer recovery: each node detects
+/// missing peers and applies remedies itself, without a coordinator. Installs a [Peer], and
+/// optionally a [LogReplica], on each member node.
 public record Peers(
         @Setting(value = "the interval between each peer's heartbeats", byDefault = "5s")
                 Duration heartbeat,

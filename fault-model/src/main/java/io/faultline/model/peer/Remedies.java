@@ -3,17 +3,18 @@ package io.faultline.model.peer;
 import io.faultline.model.observation.PeerObserved.Remedy;
 import io.faultline.model.observation.PeerObserved.Trouble;
 
-/// Which remedy a peer tries, and what it tries next.
+/// The escalation policy of peer-to-peer recovery: which remedy a [Peer] tries first for each type
+/// of incident, and which it tries after a remedy fails.
 final class Remedies {
 
     private Remedies() {}
 
-    /// What is tried first.
+    /// Returns the first remedy for an incident.
     ///
-    /// @param affected how many peers are in trouble
-    /// @param total how many take part, those included
-    /// @param strict whether only more than half of all go on without the others; if not, exactly
-    ///   half do, too
+    /// @param affected the number of affected peers
+    /// @param total the number of participants, including the affected peers
+    /// @param strict whether continuing without the affected peers requires more than half of all
+    ///   peers; otherwise exactly half is enough
     static Remedy against(Trouble trouble, int affected, int total, boolean strict) {
         return switch (trouble) {
             case NETWORK_SPLIT -> {
@@ -26,7 +27,7 @@ final class Remedies {
         };
     }
 
-    /// What is tried when one has not helped.
+    /// Returns the remedy to try after one has failed.
     static Remedy after(Remedy failed) {
         return switch (failed) {
             case WAIT_FOR_HEAL -> Remedy.ACTIVE_RECONNECTION;
@@ -36,7 +37,7 @@ final class Remedies {
         };
     }
 
-    /// Whether it has helped as soon as one of those in trouble is heard from.
+    /// Whether the remedy succeeds as soon as any affected peer is heard from.
     static boolean awaitsContact(Remedy remedy) {
         return switch (remedy) {
             case WAIT_FOR_HEAL, ACTIVE_RECONNECTION, SPLIT_BRAIN_RESOLUTION -> true;

@@ -5,8 +5,9 @@ import io.faultline.model.Setting;
 
 import java.time.Duration;
 
-/// Operations that peers do together, one after the other. The first peer of those that hear from
-/// each other adds them, and tells the others; it waits for no answer.
+/// Settings for a log of operations that peers replicate asynchronously. The first peer of each
+/// connected group appends operations and broadcasts them without waiting for acknowledgements, so
+/// logs can fork during a network partition.
 public record SharedLog(
         @Setting(value = "the interval at which operations are appended", byDefault = "100ms")
                 Duration every,

@@ -5,19 +5,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// What a peer holds against others. Knows no clock.
+/// One peer's record of when other peers were caught cheating. A peer with too many recent strikes
+/// is excluded.
 final class Strikes {
 
     private final Map<Integer, List<Long>> times = new HashMap<>(); // never iterated but to forget
 
-    /// @return how many there are now
+    /// Records a strike, and returns the accused peer's total.
     int add(int accused, long now) {
         var those = times.computeIfAbsent(accused, _ -> new ArrayList<>());
         those.add(now);
         return those.size();
     }
 
-    /// Forgets those that are older.
+    /// Drops the strikes older than the given time.
     void forget(long before) {
         times.values().forEach(those -> those.removeIf(time -> time < before));
     }

@@ -8,24 +8,25 @@ import io.faultline.model.observation.PredictionObserved.FailureMissed;
 import java.util.HashSet;
 import java.util.Set;
 
-/// Machines that are to fail, and who has left them in time.
+/// A planned machine failure in a scenario with failure prediction. Tracks which nodes have moved
+/// off their machines in time, and so avoid it.
 public final class ComingFailure {
 
     private final Set<Node> gone = new HashSet<>(); // asked for members, never iterated
 
-    /// A node runs on another machine now.
+    /// Records that a node has moved to another machine.
     void avoidedBy(Node node) {
         gone.add(node);
     }
 
-    /// Whether a node has left the machine that is to fail.
+    /// Whether a node has moved off the failing machine.
     public boolean isAvoidedBy(Node node) {
         return gone.contains(node);
     }
 
-    /// The machine fails.
+    /// Records in the trace, at the time of the failure, whether a node has avoided it.
     ///
-    /// @return whether the node was still there
+    /// @return whether the node was still on the machine
     public boolean hits(Node node) {
         boolean hits = !isAvoidedBy(node);
         Kronos.observe(hits ? new FailureMissed(node.id()) : new FailureAvoided(node.id()));

@@ -13,8 +13,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 
-/// Measures its machine: stores something small and works a little, again and again, and remembers
-/// how long that took.
+/// The actor that collects a node's [Telemetry] for a custom failure predictor. It times a small
+/// disk write and one millisecond of CPU work, and keeps the last ten samples of each.
 @Entity
 public final class Gauge extends Actor {
 
@@ -32,7 +32,7 @@ public final class Gauge extends Actor {
         super(host + ".gauge", host);
     }
 
-    /// Begins to measure, unless it still does.
+    /// Starts a disk and a CPU measurement, each unless one is still in progress.
     @NonEvent
     void measure() {
         long now = Kronos.currentTime();
@@ -52,7 +52,7 @@ public final class Gauge extends Actor {
         }
     }
 
-    /// The disk has stored what it was given, or failed to.
+    /// Records the end of the disk write, which may have failed.
     private void stored(Disk.Transfer transfer) {
         if (storing.isPresent()) {
             remember(disk, storing.get(), transfer.hasFailed());
@@ -60,7 +60,7 @@ public final class Gauge extends Actor {
         }
     }
 
-    /// The processor has done a little.
+    /// Records the end of the CPU work.
     private void worked() {
         if (working.isPresent()) {
             remember(work, working.get(), false);
@@ -75,8 +75,8 @@ public final class Gauge extends Actor {
         }
     }
 
-    /// What it has found; nothing before the first time. What still takes its time counts as long
-    /// as it has taken so far.
+    /// Returns the telemetry; empty before the first samples. A measurement in progress counts with
+    /// its elapsed time.
     @NonEvent
     Optional<Telemetry> read() {
         if (disk.isEmpty() || work.isEmpty()) {
@@ -105,7 +105,7 @@ public final class Gauge extends Actor {
         return samples.stream().mapToLong(Sample::nanos).max().orElseThrow();
     }
 
-    /// The node runs on another machine, of which nothing is known.
+    /// Discards all samples, after a crash or a move to another machine.
     @NonEvent
     void forget() {
         disk.clear();

@@ -6,8 +6,8 @@ import io.faultline.model.cluster.Node;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Knows which machines are to fail, and says so as well as its settings let it: some failures it
-/// does not foresee, and some that it foresees never come.
+/// An idealised failure predictor that reads the scenario's planned machine failures. It misses
+/// some of them and raises false alarms, so as to match the configured recall and precision.
 public final class Oracle {
 
     private final Prediction settings;
@@ -18,11 +18,11 @@ public final class Oracle {
     private long last;
     private boolean hasStarted;
 
-    /// A sign that the machine of a node will fail.
+    /// A prediction that a node's machine will fail.
     ///
-    /// @param from from when on it is seen
-    /// @param until when the machine is to fail
-    /// @param failure what will happen; one that never comes if the alarm is false
+    /// @param from when the prediction becomes visible
+    /// @param until when the machine is predicted to fail
+    /// @param failure the failure; for a false alarm, one that never happens
     private record Omen(Node node, long from, long until, ComingFailure failure) {
 
         boolean isSeen(Node by, long now) {
@@ -35,12 +35,12 @@ public final class Oracle {
         this.nodes = nodes;
     }
 
-    /// Whether the run has begun, so that it can hear of no more failures.
+    /// Whether the run has started, after which no more failures can be registered.
     public boolean hasStarted() {
         return hasStarted;
     }
 
-    /// The machines of some nodes are to fail at a time.
+    /// Registers a planned failure of the machines of some nodes.
     public ComingFailure expect(long at, List<Node> victims) {
         var failure = new ComingFailure();
         last = Math.max(last, at);
@@ -59,7 +59,7 @@ public final class Oracle {
         return Math.min(lead, settings.horizon().toNanos());
     }
 
-    /// Raises the false alarms: at any time until the last failure, of any node.
+    /// Generates the false alarms, on random nodes at random times before the last failure.
     void start() {
         hasStarted = true;
         var chance = Kronos.random("prediction/false");
@@ -74,12 +74,12 @@ public final class Oracle {
         }
     }
 
-    /// The failures of the machine of a node that are foreseen now.
+    /// The currently predicted failures of a node's machine.
     List<ComingFailure> foreseen(Node node) {
         return seen(omens, node);
     }
 
-    /// The failures that the machine of a node will really suffer within the horizon.
+    /// The actual failures of a node's machine within the horizon (ground truth).
     List<ComingFailure> coming(Node node) {
         return seen(all, node);
     }

@@ -2,22 +2,22 @@ package io.faultline.model.prediction;
 
 import io.faultline.model.Door;
 
-/// A predictor of your own: the door for what foresees failures from what nodes measure of their
-/// machines, in place of the [Oracle].
+/// Extension point for custom failure predictors, which replace the [Oracle] and estimate a
+/// machine's risk of failure from its [Telemetry].
 ///
-/// A kind is a record. In a scenario file it is told by the name of its class, followed by its
-/// components: `prediction: { predictor: { class: com.acme.Smart, hours: 3 } }`.
+/// An implementation is a record. A scenario file names its class and sets its components:
+/// `prediction: { predictor: { class: com.acme.Smart, hours: 3 } }`.
 @Door
 public interface OwnPredictor {
 
-    /// Makes what judges in one run.
+    /// Creates the estimator for one node in one run.
     Judge begin();
 
-    /// Judges machines.
+    /// Estimates a machine's risk of failure.
     @FunctionalInterface
     interface Judge {
 
-        /// How likely it is that a machine fails within the horizon of the settings, from 0 to 1.
+        /// The probability, from 0 to 1, that the machine fails within the configured horizon.
         double risk(Telemetry telemetry);
     }
 }

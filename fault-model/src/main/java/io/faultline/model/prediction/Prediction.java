@@ -14,10 +14,11 @@ import io.faultline.model.cluster.Node;
 import java.time.Duration;
 import java.util.Optional;
 
-/// Machines that say that they are about to fail, and nodes that move to another machine then.
+/// The `prediction` section of a scenario: machine failures are predicted, and nodes move to
+/// another machine before the failure.
 ///
-/// What foresees the failures is an [Oracle], which is as good as it is said to be: it shows what
-/// any predictor of that quality is worth. An [OwnPredictor] knows only what nodes measure.
+/// The default predictor is an [Oracle] with a configured recall and precision, which shows what
+/// any predictor of that quality is worth. An [OwnPredictor] sees only the nodes' measurements.
 public record Prediction(
         @Setting(
                         value = "the interval at which each node checks for predicted failures",
@@ -66,17 +67,17 @@ public record Prediction(
         }
     }
 
-    /// The same, with this as the time that a move takes if none is said.
+    /// Returns these settings with a default for the duration of a move.
     public Prediction taking(Distribution usually) {
         return Changed.in(this, "takes", Optional.of(takes.orElse(usually)));
     }
 
-    /// Whether a node moves because of what is foreseen.
+    /// Whether the oracle's score exceeds the threshold, so that its predictions cause moves.
     boolean isActedOn() {
         return score.value() > threshold.value();
     }
 
-    /// How many false alarms there are for each failure, on average.
+    /// The mean number of false alarms per failure.
     double falseAlarms() {
         return recall.value() * (1 - precision.value()) / precision.value();
     }
@@ -101,6 +102,6 @@ public record Prediction(
         return predictor.map(kind -> new Seer(context.house(new Gauge(node)), kind.begin()));
     }
 
-    /// Judges the machine of one node.
+    /// A custom predictor for one node, with the source of its telemetry.
     record Seer(Gauge gauge, OwnPredictor.Judge judge) {}
 }

@@ -13,8 +13,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// Has its node move to another machine when the one that it runs on is about to fail. The node
-/// refuses operations in the meantime, and goes on with all else.
+/// The actor that periodically polls the failure predictor, and moves its node to another machine
+/// when a failure is predicted. During the move the node rejects operations, but otherwise runs.
 @Entity
 public class Relocator extends Actor {
 
@@ -29,12 +29,12 @@ public class Relocator extends Actor {
         this.seer = seer;
     }
 
-    /// Looks now, and at each multiple of the interval from now on.
+    /// Polls now, and then at every interval.
     public void start() {
         Kronos.every(0, settings.interval().toNanos(), () -> this.look());
     }
 
-    /// Looks at what is foreseen.
+    /// Starts a move if the machine is predicted to fail.
     public void look() {
         if (!host().isUp() || host().isMoving()) {
             return;
@@ -73,7 +73,7 @@ public class Relocator extends Actor {
                 whileUp(() -> moved(Duration.ofNanos(takes), foreseen)));
     }
 
-    /// The node runs on another machine.
+    /// Completes the move.
     private void moved(Duration took, List<ComingFailure> avoided) {
         host().move(false);
         host().storage().renew();

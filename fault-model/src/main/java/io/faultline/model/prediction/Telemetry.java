@@ -5,15 +5,15 @@ import io.faultline.model.observation.PredictionObserved.MachineMeasured;
 
 import java.time.Duration;
 
-/// What a node has measured of its machine: how long it took lately to store something small, and
-/// to work for a millisecond.
+/// A node's recent measurements of its machine, as input to a failure predictor: the latency of a
+/// small disk write and of one millisecond of CPU work.
 ///
-/// @param disk the last time it stored something
-/// @param meanDisk the mean of the last ten times
-/// @param slowestDisk the slowest of them
-/// @param diskErrors how many of them have failed
-/// @param work the last time it worked
-/// @param slowestWork the slowest of the last ten times
+/// @param disk the latency of the last write
+/// @param meanDisk the mean of the last ten writes
+/// @param slowestDisk the maximum of the last ten writes
+/// @param diskErrors how many of the last ten writes failed
+/// @param work the latency of the last CPU measurement
+/// @param slowestWork the maximum of the last ten CPU measurements
 public record Telemetry(
         Duration disk,
         Duration meanDisk,
@@ -22,7 +22,7 @@ public record Telemetry(
         Duration work,
         Duration slowestWork) {
 
-    /// What a predictor saw in a run.
+    /// Extracts the telemetry from a recorded observation.
     public static Telemetry of(MachineMeasured seen) {
         return new Telemetry(
                 seen.disk(),

@@ -4,7 +4,8 @@ import io.faultline.kernel.random.RandomStream;
 
 import java.util.Random;
 
-/// A stream of the run as `java.util.Random`, for code that wants one.
+/// Adapts one of the run's seeded random streams to `java.util.Random`, for library code that
+/// requires that type.
 final class Dice extends Random {
 
     private final transient RandomStream stream;
@@ -24,7 +25,7 @@ final class Dice extends Random {
         return stream.nextLong();
     }
 
-    /// The seed of the run decides.
+    /// Does nothing: the seed of the run determines the values.
     @Override
     public void setSeed(long seed) {}
 }

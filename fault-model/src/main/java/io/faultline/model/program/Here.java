@@ -6,7 +6,8 @@ import io.faultline.kernel.entity.Kronos;
 import io.faultline.kernel.random.RandomStream;
 import io.faultline.model.runtime.NodePlatform;
 
-/// What [Kronos] is to the threads of a [Program], whose classes call this in its place.
+/// The replacement for the simulation context, [Kronos], on the threads of a [Program]. The
+/// program's calls are rewritten to these methods, which switch to the simulation's side.
 public final class Here {
 
     private Here() {}
@@ -22,17 +23,17 @@ public final class Here {
         process.outside(() -> Kronos.observe(copy));
     }
 
-    /// It is.
+    /// Always true, since a program exists only within a run.
     public static boolean isInRun() {
         return true;
     }
 
-    /// The time of the run, which the clock of the node need not show.
+    /// The global virtual time, which may differ from the node's clock.
     public static long currentTime() {
         return GuestJvm.here().outside(Kronos::currentTime);
     }
 
-    /// The random stream of one purpose.
+    /// The seeded random stream with the given name.
     public static RandomStream random(String name) {
         return GuestJvm.here().outside(() -> Kronos.random(name));
     }

@@ -2,8 +2,8 @@ package io.faultline.model.program;
 
 import io.faultline.model.observation.Observed.OwnObservation;
 
-/// A program has written a line into its log.
+/// The trace event for a log line that a [Program] has written.
 ///
-/// @param level how grave it is: INFO, WARNING or ERROR
-/// @param logger the name of the logger, mostly that of a class
+/// @param level the severity: INFO, WARNING or ERROR
+/// @param logger the name of the logger, usually a class name
 public record Logged(String level, String logger, String line) implements OwnObservation {}

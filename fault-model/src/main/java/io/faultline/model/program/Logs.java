@@ -15,13 +15,15 @@ import java.util.logging.Logger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Loggers whose lines, from INFO on, go into the trace where a program writes them.
+/// Logger implementations for SLF4J, `System.Logger` and `java.util.logging` that write a
+/// [Program]'s log lines, at INFO and above, into the trace. Outside a program they delegate to the
+/// real logger.
 public final class Logs {
 
     private static final Pattern WRITTEN = Pattern.compile("INFO|WARN|ERROR");
     private static final Pattern HOLE = Pattern.compile("\\{}");
 
-    /// Addresses, such as that with which `Object.toString` ends: others in every JVM.
+    /// Identity hashes and addresses, as in `Object.toString`, which differ between JVMs.
     private static final Pattern ADDRESS = Pattern.compile("(@|/0x)[0-9a-f]{1,16}\\b");
 
     private Logs() {}
@@ -31,11 +33,11 @@ public final class Logs {
         Here.observe(new Logged(level, logger, ADDRESS.matcher(line).replaceAll("")));
     }
 
-    /// A logger of SLF4J that writes into the trace. It is a proxy, since the interface is that of
-    /// the library that is tried.
+    /// Wraps an SLF4J logger. The wrapper is a proxy, because the interface is loaded with the
+    /// library under test.
     ///
-    /// @param name what it was asked for by: a name or a class
-    /// @param logger where lines go that no program writes
+    /// @param name the name or class for which the logger was requested
+    /// @param logger receives the lines that are written outside a program
     public static Object traced(Object name, Object logger) {
         var loader = logger.getClass().getClassLoader();
         try {
@@ -80,7 +82,7 @@ public final class Logs {
         }
     }
 
-    /// Writes what SLF4J is given: a marker or none, a text with holes, and what belongs there.
+    /// Formats the arguments of an SLF4J call: an optional marker, a pattern and its values.
     private static void write(String level, String logger, Object... arguments) {
         int at = arguments[0] instanceof String || arguments.length == 1 ? 0 : 1;
         var values = new ArrayDeque<Object>();
@@ -101,7 +103,7 @@ public final class Logs {
         write(level, logger, text, values.peekLast() instanceof Throwable e ? e : null);
     }
 
-    /// A logger of the JDK that writes into the trace.
+    /// Returns a `System.Logger` that writes into the trace.
     public static System.Logger ofSystem(String name) {
         return new Platform(name, System.getLogger(name));
     }
@@ -142,7 +144,7 @@ public final class Logs {
         }
     }
 
-    /// One of `java.util.logging`.
+    /// Returns a `java.util.logging` logger that writes into the trace.
     public static Logger ofUtil(String name) {
         return new Util(name);
     }

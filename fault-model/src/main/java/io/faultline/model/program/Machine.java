@@ -22,10 +22,11 @@ import java.util.concurrent.ThreadFactory;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/// What a [Program] has from one start of its node to the next crash.
+/// The API through which a [Program] uses its simulated machine: clock, randomness, threads, disk
+/// and messaging. An instance lasts from one start of the node to its next crash.
 ///
-/// Threads run one at a time, and change only where one of them waits: what stands between two
-/// waits is done at one instant, whole and undisturbed.
+/// Threads run one at a time and switch only when one blocks, so the code between two blocking
+/// calls runs atomically, in no virtual time.
 public final class Machine {
 
     private final Process process;
@@ -47,7 +48,7 @@ public final class Machine {
         this.clock = new MachineClock(process.host().clock());
     }
 
-    /// What its first thread does.
+    /// Runs the program on its main thread.
     void run(Program program) {
         Thread.setDefaultUncaughtExceptionHandler((_, thrown) -> process.fail(thrown));
         threads("network").newThread(this::receive).start();
@@ -63,7 +64,7 @@ public final class Machine {
         throw (T) thrown;
     }
 
-    /// Handles one message after the other.
+    /// Delivers incoming messages one at a time.
     private void receive() {
         try {
             while (true) {
@@ -78,44 +79,43 @@ public final class Machine {
         return Thread.ofPlatform().name(name).factory();
     }
 
-    /// The name of the program in the scenario, by which others send to it.
+    /// The program's name in the scenario, which is also its address.
     public String name() {
         return process.toString();
     }
 
-    /// The node on which it runs.
+    /// The node on which the program runs.
     public NodeId node() {
         return host().id();
     }
 
-    /// The clock of the node, which faults can set and have go wrong.
+    /// The node's wall clock, which faults can step and skew.
     public Clock clock() {
         return clock;
     }
 
-    /// How many nanoseconds the clock of the node has counted. Like that of `System.nanoTime`, the
-    /// number is for differences, and setting the clock does not change it.
+    /// The node's monotonic clock, like `System.nanoTime`: only differences are meaningful, and
+    /// setting the wall clock does not affect it.
     public long nanoTime() {
         var jvm = GuestJvm.here();
         return jvm.outside(jvm.platform()::nanoTime);
     }
 
-    /// Chance, which the seed of the run decides.
+    /// A random generator that is determined by the seed of the run.
     public Random random() {
         return random;
     }
 
-    /// A new thread, which does one task after another. It dies with the node.
+    /// Creates a single-threaded executor, which dies with the node.
     ///
-    /// @param name for people
+    /// @param name the name of the thread
     public ScheduledExecutorService newThread(String name) {
         return newThreads(name, 1);
     }
 
-    /// New threads, which do up to so many tasks at once: a task that waits holds up none but the
-    /// last.
+    /// Creates an executor with `count` threads, which dies with the node.
     ///
-    /// @param name for people
+    /// @param name the name of the threads
     public ScheduledExecutorService newThreads(String name, int count) {
         return new ScheduledThreadPoolExecutor(count, threads(name)) {
             @Override
@@ -125,7 +125,7 @@ public final class Machine {
         };
     }
 
-    /// Does every task on a thread of its own.
+    /// Returns an executor that starts a thread for each task.
     public Executor executor() {
         var threads = threads("task");
         return task ->
@@ -137,35 +137,34 @@ public final class Machine {
                         .start();
     }
 
-    /// What survives a crash.
+    /// The storage that survives a crash.
     public MachineDisk disk() {
         return disk;
     }
 
-    /// Sends something to another program, which may never get it. What is sent is not copied
-    /// before it arrives, so send what does not change.
+    /// Sends a message to another program; it may be lost. The message is not copied until it
+    /// arrives, so it should be immutable.
     ///
     /// @param to the name of the other program in the scenario
     public void send(String to, Object what) {
         process.outside(() -> process.post(to, new Parcel(name(), what)));
     }
 
-    /// Says who gets what others send, on a thread of its own: the name of the sender, and what it
-    /// has sent. What comes before that is lost.
+    /// Sets the message handler, which is called on a dedicated thread with the sender's name and
+    /// the message. Messages that arrive before a handler is set are lost.
     public void onMessage(BiConsumer<String, Object> receiver) {
         this.receiver = receiver;
     }
 
-    /// Fields that belong to one start of the program, as its static fields do by themselves.
+    /// Returns field storage that, like the program's static fields, is fresh at each start.
     ///
     /// @param type the number of a class
     public Object[] staticFields(int type, int count) {
         return staticFields.computeIfAbsent(type, _ -> new Object[count]);
     }
 
-    /// Has every task of its [threads][#newThread] from now on, and the handling of every message,
-    /// take so long in the queue of the node, which does one thing after another; before that, they
-    /// take no time.
+    /// Sets the service time of each later task on the machine's [threads][#newThread], and of each
+    /// message. That time is spent in the node's sequential work queue. The default is zero.
     public void tasksTake(Duration time) {
         if (time.isNegative()) {
             throw new IllegalArgumentException("a task cannot take " + time);
@@ -173,10 +172,10 @@ public final class Machine {
         taskNanos = time.toNanos();
     }
 
-    /// Says whether the program plays a role from now on, until its node crashes: faults can be
-    /// aimed at it by [Plays].
+    /// Declares whether the program has a role, until its node crashes. Faults can target the role
+    /// with [Plays].
     ///
-    /// @param role as a scenario names it, such as `leader`
+    /// @param role the role's name in the scenario, such as `leader`
     public void play(String role, boolean does) {
         if (does) {
             roles.add(role);
@@ -189,7 +188,7 @@ public final class Machine {
         return roles.contains(role);
     }
 
-    /// Has the calling thread wait.
+    /// Sleeps in virtual time.
     public void sleep(Duration time) throws InterruptedException {
         Thread.sleep(time);
     }
@@ -199,7 +198,7 @@ public final class Machine {
         return name() + " on " + host();
     }
 
-    // What follows is for the parts of a machine.
+    // For use within this package.
 
     Node host() {
         return process.host();
@@ -209,7 +208,7 @@ public final class Machine {
         return host().isUp() && host().incarnation() == incarnation;
     }
 
-    /// Something has come from another program.
+    /// Queues an incoming message for the handler.
     void arrive(String from, Object what) {
         var by = receiver;
         if (by != null) {
@@ -220,7 +219,7 @@ public final class Machine {
         }
     }
 
-    /// Waits until the node has done what a task takes, if that is anything.
+    /// Blocks for the service time of a task, if there is one.
     private void labour() {
         if (taskNanos > 0 || host().laboursOverMessages()) {
             var turn = Turn.DELIVERY.ofNobody();
@@ -228,9 +227,9 @@ public final class Machine {
         }
     }
 
-    /// Has the calling thread wait for something of the model.
+    /// Blocks the calling thread until a simulated operation completes.
     ///
-    /// @param begins is given a call that posts the event with which it ends
+    /// @param begins starts the operation, and is given the call that posts its completion event
     void await(Consumer<Runnable> begins) {
         var over = new CountDownLatch(1);
         process.outside(() -> begins.accept(() -> process.act(this, over::countDown)));

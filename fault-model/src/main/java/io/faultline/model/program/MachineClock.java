@@ -9,7 +9,8 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 
-/// What the clock of a node shows, as a date. Every run begins with the year 2026.
+/// Adapts a node's simulated wall clock to `java.time.Clock`. Every run starts at the beginning of
+/// 2026.
 final class MachineClock extends Clock {
 
     private final NodeClock clock;

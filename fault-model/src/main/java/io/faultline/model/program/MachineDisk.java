@@ -14,10 +14,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// What a [Program] stores, by name. It survives crashes, but for what was not [flushed][#flush]; a
-/// wipe leaves it empty.
+/// The simulated disk of a [Program], as a key-value store. A crash loses the changes that were not
+/// [flushed][#flush], and a wipe erases everything.
 ///
-/// Values are kept as they are and not copied, so store what does not change.
+/// Values are stored by reference, so they should be immutable.
 public final class MachineDisk {
 
     private final Process process;
@@ -28,14 +28,14 @@ public final class MachineDisk {
     /// How many changes have been flushed or lost.
     private long settled;
 
-    /// @param before what had that name until then; null for nothing
+    /// @param before the previous value; null if there was none
     private record Change(String name, Object before) {}
 
     MachineDisk(Process process) {
         this.process = process;
     }
 
-    /// Stores a value, in the place of one that has its name.
+    /// Stores a value, replacing any value with the same name.
     public void put(String name, Object value) {
         if (value == null) {
             throw new IllegalArgumentException("'" + name + "' needs a value; remove it instead");
@@ -51,10 +51,10 @@ public final class MachineDisk {
         }
     }
 
-    /// What is stored by a name.
+    /// Returns the value stored under a name.
     ///
-    /// @param otherwise what to return if nothing is
-    /// @throws UncheckedIOException if it cannot be read any more, since the disk has corrupted it
+    /// @param otherwise the result if there is no such value
+    /// @throws UncheckedIOException if the disk has corrupted the value
     @SuppressWarnings("unchecked") // The caller has stored it.
     public <T> T get(String name, T otherwise) {
         if (unreadable.contains(name)) {
@@ -64,14 +64,14 @@ public final class MachineDisk {
         return (T) (values.containsKey(name) ? process.here(values.get(name)) : otherwise);
     }
 
-    /// The names that begin alike, in order; all names if `prefix` is empty.
+    /// Returns the sorted names that start with a prefix.
     public List<String> names(String prefix) {
         return values.tailMap(prefix).keySet().stream()
                 .takeWhile(name -> name.startsWith(prefix))
                 .toList();
     }
 
-    /// Makes sure, in no time, that a crash takes nothing of what has been stored until now.
+    /// Makes all changes so far durable, in no virtual time.
     public void flush() {
         settle(settled + unflushed.size());
     }
@@ -83,10 +83,10 @@ public final class MachineDisk {
         }
     }
 
-    /// Makes sure that a crash takes nothing of what has been stored until now, and waits for that:
-    /// the disk of the node does one thing after another.
+    /// Makes all changes so far durable, like `fsync`, and blocks while the node's disk works
+    /// through its queue.
     ///
-    /// @param takes how long the disk needs for it, unless a fault makes it slow
+    /// @param takes the duration of the write, unless a fault slows the disk
     /// @throws IOException if the disk fails; nothing is lost as long as the node is up
     public void flush(Duration takes) throws IOException {
         long until = settled + unflushed.size();

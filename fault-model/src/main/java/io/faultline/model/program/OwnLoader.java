@@ -9,11 +9,11 @@ import java.security.CodeSource;
 import java.security.cert.Certificate;
 import java.util.List;
 
-/// Loads classes from jars and folders, and [watches][Watch] over them. A [Program] runs with
-/// others, which its machine loads.
+/// Loads users' extension classes from jars and directories, and instruments them with [Watch] to
+/// detect stray threads. A [Program] runs with separate copies that its machine loads.
 public class OwnLoader extends URLClassLoader {
 
-    /// @param places jars and folders
+    /// @param places jars and directories
     public OwnLoader(List<Path> places, ClassLoader parent) {
         super(ProgramLoader.urls(places), parent);
     }

@@ -2,7 +2,8 @@ package io.faultline.model.program;
 
 import io.faultline.model.network.Message.OwnMessage;
 
-/// What one program sends another. It may get lost, and is not sent again.
+/// The network message that carries an object from one [Program] to another. It may be lost, and is
+/// not retransmitted.
 record Parcel(String from, Object what) implements OwnMessage {
 
     @Override
@@ -10,7 +11,7 @@ record Parcel(String from, Object what) implements OwnMessage {
         return false;
     }
 
-    /// The name of the class of what is sent: `message-loss: { messages: [own.VoteRequest] }`.
+    /// The payload's class name, by which faults select it: `messages: [own.VoteRequest]`.
     @Override
     public String messageName() {
         return what.getClass().getSimpleName();

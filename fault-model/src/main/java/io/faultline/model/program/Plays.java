@@ -5,7 +5,8 @@ import io.faultline.model.World;
 import io.faultline.model.cluster.Node;
 import io.faultline.model.fault.OwnRole;
 
-/// The role of nodes on which a program [plays][Machine#play] it, such as that of the leader.
+/// A node role for targeting faults. It selects the nodes on which a program has
+/// [declared][Machine#play] a role with the given name, such as `leader`.
 public record Plays(@Setting("the name of the role, as programs use it") String role)
         implements OwnRole {
 

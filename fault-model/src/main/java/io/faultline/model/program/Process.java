@@ -24,11 +24,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 
-/// The events of a [Program], and what outlives its crashes.
+/// The actor that hosts a [Program] on a node. It boots the program in a fresh guest JVM at each
+/// start of the node, delivers its messages, and owns the state that survives crashes.
 @Entity
 class Process extends Guest {
 
-    /// Where its files would be: it has a [disk][Machine#disk] in their place.
+    /// A placeholder directory: the program has a [disk][Machine#disk] instead of files.
     private static final Path NOWHERE = Path.of("/proc/none");
 
     private final World world;
@@ -55,7 +56,7 @@ class Process extends Guest {
         boot(host().incarnation());
     }
 
-    /// The node has started, and the program with it.
+    /// Boots the program after a restart of the node.
     public void restart(int incarnation) {
         boot(incarnation);
     }
@@ -90,13 +91,13 @@ class Process extends Guest {
         Kronos.observe(new ProgramExited(code));
     }
 
-    /// The same of the classes that the program has since its last start.
+    /// Copies an object into the classes of the program's current start.
     @NonEvent
     Object here(Object what) {
         return jvm.copy(what, loader);
     }
 
-    /// The same for those who read the trace.
+    /// Copies an object into the original classes, for readers of the trace.
     @NonEvent
     Object forAll(Object what) {
         return jvm.copy(what, program.getClass().getClassLoader());
@@ -107,7 +108,7 @@ class Process extends Guest {
         return machine;
     }
 
-    /// Has a thread of the program do something in the simulation.
+    /// Runs a task on the simulation's side, on behalf of a program thread.
     @NonEvent
     void outside(Runnable task) {
         jvm.outside(() -> {
@@ -116,20 +117,20 @@ class Process extends Guest {
         });
     }
 
-    /// Does something on a machine, if it is still there.
+    /// Runs a step unless the machine has crashed.
     public void act(Machine where, Runnable step) {
         if (where.isUp()) {
             step.run();
         }
     }
 
-    /// A thread of the program has thrown what it catches nowhere: ends the run.
+    /// Ends the run because of an uncaught exception in a program thread.
     @NonEvent
     void fail(Throwable thrown) {
         outside(() -> this.end(thrown));
     }
 
-    /// Ends the run.
+    /// Ends the run by throwing the exception in an event.
     public void end(Throwable thrown) {
         throw Machine.<RuntimeException>undeclared(thrown);
     }
@@ -141,7 +142,7 @@ class Process extends Guest {
         }
     }
 
-    /// Whether the program says that it plays a role now.
+    /// Whether the program currently declares a role.
     @NonEvent
     public boolean plays(String role) {
         return machine != null && machine.isUp() && machine.plays(role);

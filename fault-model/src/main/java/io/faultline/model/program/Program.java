@@ -5,7 +5,8 @@ import io.faultline.model.OwnActor;
 import io.faultline.model.World;
 import io.faultline.model.cluster.NodeId;
 
-/// Real code on a node: an actor of your own that sees of the run what a program sees of a machine.
+/// Extension point for running real Java code, such as an adapter for a library, on a simulated
+/// node. The code reaches the clock, threads, disk and network through a [Machine].
 ///
 /// ```java
 /// public record Echo(NodeId node) implements Program {
@@ -15,16 +16,16 @@ import io.faultline.model.cluster.NodeId;
 /// }
 /// ```
 ///
-/// A crash ends it wherever it is, and takes all but the [disk][Machine#disk]; nothing of it runs
-/// after that, `finally` blocks included. While its node is paused, it stands still.
+/// A crash stops the program at any point and loses everything but the [disk][Machine#disk]; not
+/// even `finally` blocks run. While its node is paused, the program does not run.
 public interface Program extends OwnActor {
 
-    /// Where it runs.
+    /// The node on which the program runs.
     NodeId node();
 
-    /// Runs at every start of the node, on a thread of its own: it may wait, and may never return.
+    /// Runs at every start of the node, on a dedicated thread. It may block, and need not return.
     ///
-    /// @throws Exception which ends the run
+    /// @throws Exception to end the run
     void main(Machine machine) throws Exception;
 
     @Override

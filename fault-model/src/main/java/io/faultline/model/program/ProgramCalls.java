@@ -10,8 +10,9 @@ import java.lang.constant.MethodTypeDesc;
 import java.util.List;
 import java.util.Set;
 
-/// What the classes of a [Program] call in the place of what they name, besides what all programs
-/// do: the run they are in, and loggers.
+/// Rewrites call sites in the classes of a [Program], in addition to the rewriting that all
+/// simulated programs get. Calls of the simulation context go to [Here], and logger factories to
+/// [Logs].
 final class ProgramCalls {
 
     private static final ClassDesc HERE = ClassDesc.of(Here.class.getName());
@@ -22,7 +23,7 @@ final class ProgramCalls {
 
     private ProgramCalls() {}
 
-    /// @return whether something else is called
+    /// @return whether the call was replaced
     static boolean replace(CodeBuilder to, InvokeInstruction call) {
         var owner = call.owner().asInternalName();
         var name = call.name().stringValue();
@@ -30,7 +31,7 @@ final class ProgramCalls {
         if (owner.equals("io/faultline/kernel/entity/Kronos") && OF_RUN.contains(name)) {
             to.invokestatic(HERE, name, type);
         } else if (owner.equals("org/slf4j/helpers/Util") && name.equals("report")) {
-            // It would say that nothing is logged, but lines of programs go into the trace.
+            // Drop SLF4J's warning that nothing is logged: program log lines go into the trace.
             type.parameterList().forEach(_ -> to.pop());
         } else if (owner.equals("org/slf4j/LoggerFactory") && name.equals("getLogger")) {
             to.dup();

@@ -2,8 +2,8 @@ package io.faultline.model.program;
 
 import io.faultline.model.observation.Observed.OwnObservation;
 
-/// An actor that is no [Program] has started a thread. What that does is not part of the run, so
-/// nothing is known of it.
+/// The trace event for a thread started by a custom actor that is not a [Program]. Such a thread
+/// runs outside the simulation, so its behaviour is neither controlled nor recorded.
 ///
-/// @param place the line that has started it
+/// @param place the source line that started the thread
 public record StrayThread(String place) implements OwnObservation {}

@@ -15,11 +15,13 @@ import java.lang.constant.ConstantDescs;
 import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
 
-/// Has classes say which threads they start in a run: those of an actor that is no [Program] are no
-/// part of it.
+/// Instruments users' extension classes to record a [StrayThread] whenever they start a thread
+/// during a run. Only a [Program] may have threads; any other actor's threads escape the
+/// simulation.
 public final class Watch {
 
-    /// What starts threads. In programs they are virtual; other actors must not have any.
+    /// The methods that start threads. In programs threads are virtual; other actors must have
+    /// none.
     private static final Pattern THREADS =
             Pattern.compile(
                     "java/lang/Thread\\.start(VirtualThread)?"
@@ -30,9 +32,9 @@ public final class Watch {
 
     private Watch() {}
 
-    /// The same class, which says so.
+    /// Returns the class file with a call of [#noteThread] before each thread start.
     ///
-    /// @param loader knows what the class names
+    /// @param loader resolves the classes that the class refers to
     static byte[] over(byte[] classFile, ClassLoader loader) {
         var known =
                 ClassHierarchyResolver.defaultResolver()
@@ -61,7 +63,7 @@ public final class Watch {
         to.with(element);
     }
 
-    /// Has it observed if an actor is what calls.
+    /// Records a [StrayThread] if called during a run.
     public static void noteThread() {
         if (!Kronos.isInRun()) {
             return;

@@ -6,26 +6,25 @@ import io.faultline.model.listener.Subscribers;
 import io.faultline.model.network.Endpoint;
 import io.faultline.model.network.Message;
 
-/// What the parts of a controller need of it. They work on its node and in its name.
+/// The services that a [Coordinator] offers to its components, which run on its node and send
+/// messages in its name.
 interface ActorContext {
 
-    /// The node of the controller, by whose clock its parts measure time.
+    /// The coordinator's node, whose clock the components use.
     Node host();
 
-    /// Sends a message.
     void send(Endpoint to, Message message);
 
-    /// Sends a message to a partition.
+    /// Sends a message to a shard.
     void send(PartitionId to, Message message);
 
-    /// Has a callback made in an event of the controller; if its node is down, when it starts
-    /// again.
+    /// Runs a callback in an event of the coordinator; if its node is down, after the restart.
     void call(Callback callback);
 
-    /// The subscribers to changes. Announcing a change observes it, too.
+    /// The subscribers to status changes. Announcing a change also records it in the trace.
     Subscribers subscribers();
 
-    /// Whether another controller has followed, or this one has no mandate any more, so that
-    /// nothing that it decides takes effect.
+    /// Whether this coordinator has a successor or its term has ended, so that its decisions have
+    /// no effect.
     boolean isSuperseded();
 }

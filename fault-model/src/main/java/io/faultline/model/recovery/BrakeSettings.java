@@ -9,8 +9,8 @@ import io.faultline.model.cluster.Domain;
 import java.time.Duration;
 import java.util.Optional;
 
-/// What holds recoveries back, beside how many may run at once. Those that are held back go on as
-/// soon as they may, in the order in which they came.
+/// Settings for recovery throttling, in addition to the limit on concurrent recoveries. Throttled
+/// recoveries start as soon as they are allowed, in FIFO order.
 public record BrakeSettings(
         @Setting(
                         "the maximum number of concurrent recoveries that involve one node;"
@@ -41,7 +41,7 @@ public record BrakeSettings(
         }
     }
 
-    /// How long it takes until so many recoveries may begin that all wait.
+    /// The time until the rate limit has admitted the given number of waiting recoveries.
     public Duration longest(int recoveries) {
         return rate.map(often ->
                         Duration.ofNanos(interval(often))
@@ -49,7 +49,7 @@ public record BrakeSettings(
                 .orElse(Duration.ZERO);
     }
 
-    /// How many nanoseconds lie between two that begin one after the other.
+    /// The interval between two starts at the given rate, in nanoseconds.
     static long interval(Rate rate) {
         return Math.round(NANOS_PER_SECOND / rate.perSecond());
     }

@@ -17,11 +17,12 @@ import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Says what holds a recovery back, by the rules of [BrakeSettings].
+/// Decides whether a recovery must wait, under the limits of [BrakeSettings]: a minimum of live
+/// shards, a per-node concurrency limit, and a rate limit with bursts.
 ///
-/// The node of a partition takes part in its recovery, and so do those of the partitions that take
-/// over what it owns. A partition is alive that is believed to be healthy, or that was heard after
-/// it had failed and only waits for its recovery.
+/// A recovery involves the failed shard's node and the nodes of the shards that take over its
+/// entities. A shard counts as alive if it is considered healthy, or has been heard since it failed
+/// and is only waiting for its recovery.
 final class Brakes {
 
     private final BrakeSettings settings;
@@ -36,7 +37,7 @@ final class Brakes {
     private final List<Location> places = new ArrayList<>();
     private long next = Long.MIN_VALUE;
 
-    /// @param heirs how many partitions take over what one owns; all that are healthy if empty
+    /// @param heirs how many shards take over a failed shard's entities; all healthy ones if empty
     Brakes(BrakeSettings settings, Suspicions suspicions, Topology topology, OptionalInt heirs) {
         this.settings = settings;
         this.suspicions = suspicions;
@@ -56,21 +57,21 @@ final class Brakes {
                                 }));
     }
 
-    /// A partition has failed, and was not heard since.
+    /// Records that a shard has failed.
     void failed(PartitionId partition) {
         heard.clear(partition.rank());
     }
 
-    /// A failed partition is heard.
+    /// Records that a failed shard was heard.
     ///
-    /// @return whether that is new
+    /// @return whether this is the first time since its failure
     boolean heard(PartitionId partition) {
         boolean isNew = !heard.get(partition.rank());
         heard.set(partition.rank());
         return isNew;
     }
 
-    /// What holds a recovery back at a time, if anything does.
+    /// Returns the limit that blocks a shard's recovery now, if any.
     Optional<Brake> on(PartitionId partition, long now) {
         if (isBelowFloor() || isWholeDomainOut(partition)) {
             return Optional.of(Brake.FLOOR);
@@ -111,7 +112,7 @@ final class Brakes {
                 .toList();
     }
 
-    /// How long it is until another one may begin, as far as the rate is concerned, in nanoseconds.
+    /// The nanoseconds until the rate limit admits another recovery.
     long timeToNext(long now) {
         return settings.rate().isEmpty() || next == Long.MIN_VALUE
                 ? 0
@@ -122,7 +123,7 @@ final class Brakes {
         return BrakeSettings.interval(settings.rate().orElseThrow());
     }
 
-    /// A recovery begins.
+    /// Records the start of a recovery.
     void begun(PartitionId partition, long now) {
         if (settings.rate().isPresent()) {
             next = Math.max(next, now) + interval();
@@ -133,7 +134,7 @@ final class Brakes {
         }
     }
 
-    /// A recovery is over.
+    /// Records the end of a recovery.
     void over(PartitionId partition) {
         nodes.getOrDefault(partition, List.of()).forEach(node -> recoveries[node]--);
         nodes.remove(partition);

@@ -20,7 +20,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// The copies of buckets that owners send on behalf of a controller.
+/// The coordinator's tracker of bucket transfers in progress. It orders owners to send copies,
+/// counts the batches that arrive, and cancels or reorders transfers after failures.
 final class BucketCopies {
 
     private final ActorContext context;
@@ -31,7 +32,7 @@ final class BucketCopies {
     private final LongSupplier numbers;
     private List<Mover> movers = List.of();
 
-    /// A copy on its way.
+    /// A transfer in progress.
     static final class Copy {
         final int bucket;
         final PartitionId to;
@@ -39,7 +40,7 @@ final class BucketCopies {
         private final Set<Integer> batches = new HashSet<>(); // never iterated
         private int missing;
 
-        /// @param plan what it is sent for; nothing if it is to be a replica
+        /// @param plan the change of ownership that needs the copy; empty for a new replica
         Copy(int bucket, PartitionId to, Optional<BucketPlan> plan) {
             this.bucket = bucket;
             this.to = to;
@@ -47,20 +48,20 @@ final class BucketCopies {
         }
     }
 
-    /// @param known what was last decided about a bucket
-    /// @param numbers numbers whatever the controller says about buckets
+    /// @param known the current assignment of a bucket
+    /// @param numbers the source of sequence numbers for the coordinator's bucket messages
     BucketCopies(ActorContext context, IntFunction<Bucket> known, LongSupplier numbers) {
         this.context = context;
         this.known = known;
         this.numbers = numbers;
     }
 
-    /// Introduces those who move entities, in order of rank.
+    /// Sets the actors that transfer data, in rank order.
     void meet(List<Mover> movers) {
         this.movers = movers;
     }
 
-    /// Has the owner of a bucket send a copy.
+    /// Orders the owner of a bucket to send a copy.
     void order(Copy copy) {
         var bucket = known.apply(copy.bucket);
         copy.batches.clear();
@@ -79,9 +80,9 @@ final class BucketCopies {
                         OptionalInt.of(copy.bucket)));
     }
 
-    /// A batch has arrived. If it comes again it counts no more.
+    /// Records the arrival of a batch, ignoring duplicates.
     ///
-    /// @return the copy, if that was the last batch of it
+    /// @return the copy, if this batch completes it
     Optional<Copy> arrived(Message.Transferred batch) {
         var copy = open.get(batch.order());
         if (copy == null || !copy.batches.add(batch.batch())) {
@@ -96,20 +97,18 @@ final class BucketCopies {
         return Optional.of(copy);
     }
 
-    /// The copies that a partition sends or gets.
+    /// Matches the transfers that a shard sends or receives.
     Predicate<Copy> of(PartitionId partition) {
         return copy ->
                 copy.to.equals(partition) || known.apply(copy.bucket).owner().equals(partition);
     }
 
-    /// Has copies sent anew, since what was sent is lost.
+    /// Restarts the matching transfers, whose data was lost.
     void renew(Predicate<Copy> which) {
         cancel(which).forEach(this::order);
     }
 
-    /// Waits for some copies no longer.
-    ///
-    /// @return those that were on their way
+    /// Cancels the matching transfers, and returns them.
     List<Copy> cancel(Predicate<Copy> which) {
         var cancelled = open.values().stream().filter(which).toList();
         open.values().removeIf(which);
@@ -122,24 +121,24 @@ final class BucketCopies {
         byReceiver.get(copy.to).remove(copy);
     }
 
-    /// The copies on their way that are to be replicas.
+    /// The transfers that create replicas.
     Stream<Copy> replicas() {
         return open.values().stream().filter(copy -> copy.plan.isEmpty());
     }
 
-    /// Whether a copy of a bucket is on its way.
+    /// Whether a bucket has a transfer in progress.
     boolean areUnderWay(int bucket) {
         return !receivers(bucket).isEmpty();
     }
 
-    /// The partitions to which copies of a bucket are on their way.
+    /// The shards to which a bucket is being transferred.
     List<PartitionId> receivers(int bucket) {
         return byBucket.getOrDefault(bucket, new LinkedHashSet<>()).stream()
                 .map(copy -> copy.to)
                 .toList();
     }
 
-    /// The buckets of which copies are on their way to a partition.
+    /// The buckets that are being transferred to a shard.
     Stream<Bucket> to(PartitionId partition) {
         return byReceiver.getOrDefault(partition, new LinkedHashSet<>()).stream()
                 .map(copy -> known.apply(copy.bucket));

@@ -8,7 +8,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.IntConsumer;
 
-/// Buckets that a partition is to own when it has copies of all of them.
+/// A pending change of bucket ownership, for a recovery or for load balancing. The target shard
+/// becomes the owner once it has received copies of all the buckets.
 final class BucketPlan {
 
     final PartitionId to;
@@ -20,8 +21,7 @@ final class BucketPlan {
     boolean isComplete;
     Optional<Runnable> whenComplete = Optional.empty();
 
-    /// @param gift is told how many entities were given, if this is to level the load; nothing if
-    ///   the partition is being recovered
+    /// @param gift for load balancing, receives the number of entities moved; empty for a recovery
     BucketPlan(PartitionId to, Optional<IntConsumer> gift) {
         this.to = to;
         this.gift = gift;

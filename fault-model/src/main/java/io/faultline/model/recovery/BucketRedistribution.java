@@ -33,12 +33,13 @@ import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Redistribution by buckets, which have owners and replicas ([BucketMap]).
+/// The coordinator's strategy for reassigning data that is organised in buckets with owners and
+/// replicas ([BucketMap]).
 ///
-/// The buckets of a failed partition go to partitions that have replicas of them, for which nothing
-/// has to be sent. Those of which no healthy partition has one stay where they are, and are served
-/// again when there is one or when their owner is back. A partition that is back gets copies of its
-/// share, and owns it from when the former owners have handed it over.
+/// When a shard fails, replicas of its buckets are promoted, which transfers no data. A bucket
+/// without a healthy replica is unavailable until a replica or its owner returns. A recovered shard
+/// receives copies of its fair portion of buckets, and owns them once the former owners hand them
+/// over.
 final class BucketRedistribution implements Redistribution {
 
     private final TransferSettings costs;
@@ -57,16 +58,16 @@ final class BucketRedistribution implements Redistribution {
     private final SortedSet<Integer> orphans = new TreeSet<>();
     private final SortedSet<PartitionId> untold = new TreeSet<>();
     private final Map<PartitionId, Long> told = new HashMap<>(); // never iterated
-    // What a controller of a later term has still to learn: who has not answered yet, and of which
-    // buckets none has spoken. It decides nothing about those, and tells those nothing.
+    // What a new leader has yet to learn: the shards that have not reported, and the buckets that
+    // no shard has mentioned. It sends the former no assignments, and does not reassign the latter.
     private final Set<PartitionId> silent = new HashSet<>(); // never iterated
     private final BitSet unknown = new BitSet();
     private final Set<PartitionId> takenOver = new HashSet<>(); // never iterated
     private List<Keeper> keepers = List.of();
     private long version;
 
-    /// @param healthy whether the controller believes a partition to be healthy
-    /// @param earlier a number that nothing exceeds which was decided in an earlier term
+    /// @param healthy whether the coordinator considers a shard healthy
+    /// @param earlier an upper bound on the decision numbers of earlier terms
     BucketRedistribution(
             RecoverySettings settings,
             Topology topology,
@@ -106,8 +107,8 @@ final class BucketRedistribution implements Redistribution {
         return Optional.of(costs);
     }
 
-    /// Decisions are replicated, so a successor knows all of them. The partitions alone cannot tell
-    /// it: one that was paused or cut off reports a decision that has been replaced since.
+    /// Decisions are replicated, so a successor knows all of them. The shards' reports are not
+    /// enough: a shard that was paused or cut off reports a decision that has since been replaced.
     @Override
     public void inherit(Redistribution before) {
         if (before instanceof BucketRedistribution buckets) {
@@ -116,7 +117,7 @@ final class BucketRedistribution implements Redistribution {
         }
     }
 
-    /// A controller of a later term asks the partitions which buckets they store.
+    /// In a later term, also asks the shards which buckets they store.
     @Override
     public void meet(List<Partition> partitions, List<Mover> movers) {
         keepers = partitions.stream().flatMap(each -> each.keeper().stream()).toList();
@@ -196,7 +197,7 @@ final class BucketRedistribution implements Redistribution {
         completeIfNothingIsMissing(plan);
     }
 
-    /// Whether a bucket is where it was to be, and is to stay there.
+    /// Whether a bucket can be moved: it is known, intact and not part of another move.
     private boolean isFree(Bucket bucket) {
         return bucket.from().isEmpty()
                 && !unknown.get(bucket.id())
@@ -238,10 +239,10 @@ final class BucketRedistribution implements Redistribution {
         tell();
     }
 
-    // Decisions. A controller that has a successor makes none: a partition that still obeys it
-    // would delete a copy on which the successor relies.
+    // Decisions. A superseded coordinator makes none: a shard that still obeys it would delete a
+    // copy on which the successor relies.
 
-    /// Has others own buckets that their owner cannot serve, as far as they have copies.
+    /// Promotes a healthy copy of each bucket that its owner cannot serve, where there is one.
     private void takeOver(List<Bucket> buckets) {
         if (context.isSuperseded()) {
             return;
@@ -268,7 +269,7 @@ final class BucketRedistribution implements Redistribution {
         replicas.rebuild();
     }
 
-    /// A partition that waits for a copy of a bucket gets it from the new owner, which needs none.
+    /// Restarts a bucket's transfers from its new owner, and drops any transfer to that owner.
     private void sendFromNewOwner(int bucket) {
         var owner = map.get(bucket).owner();
         if (copies.areUnderWay(bucket)) {
@@ -295,7 +296,7 @@ final class BucketRedistribution implements Redistribution {
         moved.observe();
     }
 
-    /// How many entities have changed their owner, by pairs of partitions.
+    /// The number of entities that have changed owner, by pair of shards.
     private static final class Moves {
         private final TreeMap<PartitionId, TreeMap<PartitionId, Integer>> moves = new TreeMap<>();
 
@@ -317,7 +318,7 @@ final class BucketRedistribution implements Redistribution {
         after.parties().forEach(untold::add);
     }
 
-    /// Tells those whom the last decisions concern.
+    /// Sends new assignments to the shards affected by the latest decisions.
     private void tell() {
         var those = List.copyOf(untold);
         untold.clear();
@@ -356,7 +357,7 @@ final class BucketRedistribution implements Redistribution {
                 .map(map::get);
     }
 
-    // What becomes of partitions.
+    // Shard events.
 
     @Override
     public void transferred(Message.Transferred batch) {
@@ -413,7 +414,7 @@ final class BucketRedistribution implements Redistribution {
         }
     }
 
-    /// A partition has lost what it stored.
+    /// Handles a shard that has lost buckets that it should store.
     private void lacks(PartitionId partition, List<Bucket> buckets) {
         var own = buckets.stream().filter(it -> it.owner().equals(partition)).toList();
         own.forEach(bucket -> map.lostByOwner(bucket.id()));
@@ -434,7 +435,7 @@ final class BucketRedistribution implements Redistribution {
         replicas.lost(partition, lost);
     }
 
-    /// What a partition has not handed over yet, it never will.
+    /// Settles the handovers that a shard can no longer complete.
     private void withoutFormerOwner(PartitionId partition, List<Bucket> buckets) {
         for (var bucket : buckets) {
             if (bucket.from().filter(partition::equals).isPresent() && !context.isSuperseded()) {
@@ -443,7 +444,7 @@ final class BucketRedistribution implements Redistribution {
         }
     }
 
-    /// It was told which buckets it owns, and serves what it still has of them.
+    /// A restarted shard has been sent its assignment, and serves the buckets that it still has.
     @Override
     public void joined(PartitionId partition) {
         if (silent.contains(partition)) {
@@ -470,8 +471,8 @@ final class BucketRedistribution implements Redistribution {
         tell();
     }
 
-    /// While the owner of a bucket does not serve it nothing is written to it, so its replicas
-    /// count even if they cannot be reached.
+    /// A bucket receives no writes while its owner does not serve it, so its replicas stay valid
+    /// even if they are unreachable.
     @Override
     public void failed(PartitionId partition) {
         var own = recoveries.get(partition);
@@ -527,8 +528,7 @@ final class BucketRedistribution implements Redistribution {
         resume();
     }
 
-    /// A partition that is healthy now may have the only replicas of buckets whose owners have
-    /// failed, and can take others.
+    /// Retries the orphaned buckets: a shard that is healthy again may hold their only replicas.
     @Override
     public void resume() {
         orphans.removeIf(bucket -> isServed(map.get(bucket)));

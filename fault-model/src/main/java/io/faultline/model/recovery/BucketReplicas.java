@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/// Has missing replicas made: on the partition that had them, if it is back in time, and otherwise
-/// on another.
+/// The coordinator's re-replication of buckets. A lost replica is rebuilt on its former shard if
+/// that shard returns within a grace period, and otherwise on another shard.
 final class BucketReplicas {
 
     private final BucketMap map;
@@ -24,12 +24,12 @@ final class BucketReplicas {
     private final Duration rebuildAfter;
     private final Deadlines deadlines;
 
-    // What failed partitions had, and what may be made anywhere.
+    // The replicas that each failed shard held, and the buckets that may be rebuilt anywhere.
     private final Map<PartitionId, SortedSet<Integer>> lost = new TreeMap<>();
     private final SortedSet<Integer> due = new TreeSet<>();
 
-    /// @param healthy whether the controller believes a partition to be healthy
-    /// @param rebuildAfter how long a partition that had a replica is waited for
+    /// @param healthy whether the coordinator considers a shard healthy
+    /// @param rebuildAfter how long to wait for the shard that held a replica
     BucketReplicas(
             BucketMap map,
             BucketCopies copies,
@@ -44,8 +44,8 @@ final class BucketReplicas {
         this.deadlines = new Deadlines(context, partitions, "rebuild", this::waitNoLonger);
     }
 
-    /// Takes over the replicas that the previous controller had yet to make. The wait for the
-    /// partitions that had them starts again, and copies that were on their way are sent again.
+    /// Takes over the replicas that the previous coordinator had yet to rebuild. The grace periods
+    /// and the transfers in progress start again.
     void inherit(BucketReplicas before) {
         before.lost.forEach(
                 (partition, ids) -> lost(partition, ids.stream().map(map::get).toList()));
@@ -53,7 +53,7 @@ final class BucketReplicas {
         due.addAll(before.due);
     }
 
-    /// A partition no longer has copies that count.
+    /// Records that a shard's replicas are no longer valid, and starts its grace period.
     void lost(PartitionId partition, List<Bucket> buckets) {
         if (!buckets.isEmpty()) {
             var all = lost.computeIfAbsent(partition, _ -> new TreeSet<>());
@@ -68,7 +68,7 @@ final class BucketReplicas {
         rebuild();
     }
 
-    /// A partition is healthy again, and gets back what is still missing.
+    /// Rebuilds on a returned shard those of its replicas that are still missing.
     void returned(PartitionId partition) {
         deadlines.cancel(partition);
         var had = lost.remove(partition);
@@ -83,7 +83,7 @@ final class BucketReplicas {
         }
     }
 
-    /// Makes replicas anew that may be made anywhere, as far as that is possible now.
+    /// Rebuilds the replicas whose grace period has ended, where a suitable shard is available.
     void rebuild() {
         due.removeIf(bucket -> map.missing(bucket) <= 0);
         for (int bucket : due) {
@@ -99,7 +99,7 @@ final class BucketReplicas {
         return map.site(map.get(bucket), copies.receivers(bucket), healthy);
     }
 
-    /// Whether another replica can be made that is not on its way.
+    /// Whether a bucket needs, and can get, more replicas than are being transferred.
     private boolean isMissing(int bucket) {
         return healthy.test(map.get(bucket).owner())
                 && !map.isBare(bucket)

@@ -1,9 +1,10 @@
 package io.faultline.model.recovery;
 
-/// What a part of a controller has done in an event of its own.
+/// A named action that a component of the [Coordinator] runs as one of the coordinator's events.
+/// The name and subject identify it in the event log.
 ///
-/// @param name what it is called in an event log
-/// @param about what it concerns, such as a partition
+/// @param name the description in the event log
+/// @param about the subject, such as a shard
 record Callback(String name, Object about, Runnable code) {
 
     @Override

@@ -8,8 +8,9 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Has recoveries begin only when a majority of the partitions has noted it: one round trip later,
-/// or never.
+/// Makes the coordinator replicate each decision to recover a shard before acting on it. The
+/// recovery starts once a majority of the shards has acknowledged: one round trip later, or never
+/// if no majority is reachable.
 final class Consent {
 
     private final int partitions;
@@ -17,17 +18,17 @@ final class Consent {
     private final SortedMap<Long, Question> open = new TreeMap<>();
     private long last;
 
-    /// @param about the partition to be recovered
+    /// @param about the shard to recover
     private record Question(PartitionId about, Set<PartitionId> notedBy, Runnable then) {}
 
-    /// @param earlier a number that no question of an earlier term exceeds
+    /// @param earlier an upper bound on the request numbers of earlier terms
     Consent(int partitions, ActorContext context, long earlier) {
         this.partitions = partitions;
         this.context = context;
         this.last = earlier;
     }
 
-    /// Does something about a partition when the others agree.
+    /// Asks all shards, and runs the action once a majority has acknowledged.
     void seek(PartitionId about, Runnable then) {
         open.put(++last, new Question(about, new HashSet<>(), then));
         ask(last);
@@ -40,7 +41,7 @@ final class Consent {
         }
     }
 
-    /// A partition has noted what it was asked.
+    /// Counts a shard's acknowledgement.
     void noted(PartitionId voter, long number) {
         var question = open.get(number);
         if (question != null
@@ -51,7 +52,7 @@ final class Consent {
         }
     }
 
-    /// The controller has started again, and answers may have been lost.
+    /// Resends all open requests after a restart of the coordinator, which may have lost responses.
     void restarted() {
         open.keySet().forEach(this::ask);
     }

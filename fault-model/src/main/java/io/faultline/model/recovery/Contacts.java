@@ -11,11 +11,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The part of a controller that knows whether the nodes of the partitions that it recovers answer.
-/// Each is asked when its turn has come, together with those that are to pause, and again when that
-/// was a while ago.
+/// Tracks for the coordinator whether the nodes of recovering shards are reachable. It pings a node
+/// when the shard's recovery begins, and again when the last ping is old.
 ///
-/// An answer is overdue when a question that was lost would have been sent again, and answered.
+/// A response is overdue once a lost ping would have been retransmitted and answered.
 final class Contacts {
 
     private final RecoverySettings settings;
@@ -38,19 +37,19 @@ final class Contacts {
         this.roundTrips = new long[partitions];
     }
 
-    /// Introduces those who answer for the nodes of partitions, in order of rank.
+    /// Sets the supervisors that respond for the shards' nodes, in rank order.
     void meet(List<Supervisor> supervisors) {
         this.supervisors = supervisors;
     }
 
-    /// The turn of a partition to be recovered has come. Whether its node answers is to be seen.
+    /// Pings a shard's node at the start of its recovery.
     void begin(PartitionId partition) {
         reached.clear(partition.rank());
         roundTrips[partition.rank()] = 0;
         put(partition);
     }
 
-    /// Asks a node again, unless it was asked a moment ago or has still to answer.
+    /// Pings a node again, unless the last ping is recent or still outstanding.
     void renew(PartitionId partition) {
         if (!isOpen(partition) && age(partition) >= patience(partition)) {
             put(partition);
@@ -64,12 +63,12 @@ final class Contacts {
                 new Message.Ping(partition, ++asked[partition.rank()]));
     }
 
-    /// How long an answer may take before it is overdue, in nanoseconds.
+    /// The nanoseconds after which a response is overdue.
     long patience(PartitionId partition) {
         return context.host().network().retransmit() + roundTrips[partition.rank()];
     }
 
-    /// How long a node that does not answer is still waited for, in nanoseconds.
+    /// The nanoseconds left until the response timeout expires.
     long timeLeft(PartitionId partition) {
         return Math.max(0, settings.answerTimeout().toNanos() - age(partition));
     }
@@ -82,29 +81,29 @@ final class Contacts {
         return answered[partition.rank()] < asked[partition.rank()];
     }
 
-    /// Whether a node should have answered by now, and has not.
+    /// Whether a node's response is overdue.
     boolean isOverdue(PartitionId partition) {
         return isOpen(partition) && age(partition) >= patience(partition);
     }
 
-    /// Whether the node has answered in this attempt, and no answer is overdue.
+    /// Whether the node has responded in this attempt, and no response is overdue.
     boolean isInTouch(PartitionId partition) {
         return reached.get(partition.rank()) && !isOverdue(partition);
     }
 
-    /// Has a call made when a node answers, in place of any other that waits for that.
+    /// Sets the call to make when a node responds, replacing any earlier one.
     ///
     /// @param call code that calls exactly one event method
     void onceHeard(PartitionId partition, Runnable call) {
         waiting.put(partition, call);
     }
 
-    /// The answer of a node is waited for no longer.
+    /// Removes the call that waits for a node's response.
     void stopWaiting(PartitionId partition) {
         waiting.remove(partition);
     }
 
-    /// The node of a partition turns out not to be there.
+    /// Marks a shard's node as unreachable, and pings it again.
     void lost(PartitionId partition) {
         reached.clear(partition.rank());
         if (!isOpen(partition)) {
@@ -112,19 +111,19 @@ final class Contacts {
         }
     }
 
-    /// The node of a partition is gone for good: what it was asked, it will not answer.
+    /// Stops expecting responses from a node that is permanently gone.
     void expectNothing(PartitionId partition) {
         answered[partition.rank()] = asked[partition.rank()];
     }
 
-    /// A node answers. An answer that comes twice says nothing new.
+    /// Handles the response to a ping, ignoring duplicates.
     void answered(PartitionId partition, int number) {
         if (number > answered[partition.rank()]) {
             heardFrom(partition);
         }
     }
 
-    /// The node of a partition is there: whatever comes from it is as good as an answer.
+    /// Marks a shard's node as reachable. Any message from it counts as a response.
     void heardFrom(PartitionId partition) {
         int rank = partition.rank();
         if (isOpen(partition)) {
@@ -138,7 +137,7 @@ final class Contacts {
         }
     }
 
-    /// The controller has started again. Answers may have been lost in the meantime.
+    /// Resends outstanding pings after a restart of the coordinator, which may have lost responses.
     void restarted() {
         for (int rank = 0; rank < asked.length; rank++) {
             var partition = new PartitionId(rank);

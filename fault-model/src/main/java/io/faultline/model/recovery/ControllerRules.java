@@ -4,13 +4,13 @@ import io.faultline.model.detector.SuspicionSettings;
 import io.faultline.model.quorum.Census;
 import io.faultline.model.quorum.Quorum;
 
-/// By what rules a controller judges and recovers.
+/// The settings by which a [Coordinator] declares shards failed and recovers them.
 ///
-/// @param suspicion when reports become suspicion and failure
-/// @param quorum how many partitions must be healthy
-/// @param census which partitions are counted for that
-/// @param recovery how failed partitions are recovered
-/// @param ownersDecide whether partitions hand buckets over by themselves, so that it moves none
+/// @param suspicion when detector reports lead to suspicion and failure
+/// @param quorum how many shards must be healthy
+/// @param census which shards count towards the quorum
+/// @param recovery how failed shards are recovered
+/// @param ownersDecide whether shards migrate buckets themselves, so the coordinator moves none
 public record ControllerRules(
         SuspicionSettings suspicion,
         Quorum quorum,

@@ -24,12 +24,13 @@ import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Redistribution where entities are only counted.
+/// The coordinator's strategy for reassigning data that is modelled only as a count of entities per
+/// shard, without buckets.
 ///
-/// Entities change their owner at the end of a phase. Without [TransferSettings] that is all there
-/// is to it. With them, a phase begins with orders to send the entities, and is not over before all
-/// have arrived: while a partition is down, its next healthy neighbour sends, which holds a replica
-/// of what it owns; a partition that gives entities back sends them itself.
+/// Entities change owner at the end of a recovery phase. With [TransferSettings], a phase also
+/// begins with transfer orders, and does not end until all entities have arrived. The entities of a
+/// failed shard are sent by its next healthy neighbour, which holds their replica. A shard that
+/// gives entities back sends them itself.
 final class CountRedistribution implements Redistribution {
 
     private final EntityPlacement placement;
@@ -46,7 +47,7 @@ final class CountRedistribution implements Redistribution {
     private long version;
     private long orders;
 
-    /// What one phase of a recovery moves.
+    /// The moves of one recovery phase.
     private static final class Plan {
         final PartitionId recovered;
         final RecoveryPhase phase;
@@ -64,7 +65,7 @@ final class CountRedistribution implements Redistribution {
         }
     }
 
-    /// What one partition is to get in it.
+    /// One shard's part of a plan.
     private static final class Share {
         final Plan plan;
         final Move move;
@@ -81,9 +82,9 @@ final class CountRedistribution implements Redistribution {
         }
     }
 
-    /// @param healthy whether the controller believes a partition to be healthy
-    /// @param earlier a number that nothing exceeds which was decided in an earlier term
-    /// @param portions how much of partitions comes back at a time
+    /// @param healthy whether the coordinator considers a shard healthy
+    /// @param earlier an upper bound on the decision numbers of earlier terms
+    /// @param portions how many of a shard's entities are recovered at a time
     CountRedistribution(
             RecoverySettings settings,
             int partitions,
@@ -239,7 +240,7 @@ final class CountRedistribution implements Redistribution {
         moves.forEach(move -> add(plan, move));
     }
 
-    // Entities on their way.
+    // Transfers.
 
     private void begin(Plan plan) {
         plan.hasBegun = true;
@@ -260,7 +261,7 @@ final class CountRedistribution implements Redistribution {
         }
     }
 
-    /// The partition that owns the entities is down: its next healthy neighbour has a replica.
+    /// Orders the transfer from the failed owner's next healthy neighbour, which has a replica.
     private void orderFromReplica(Share share) {
         survivors
                 .next(share.move.from(), share.move.from())
@@ -270,7 +271,7 @@ final class CountRedistribution implements Redistribution {
                 });
     }
 
-    /// Has what is missing sent; what older orders still bring does not count any more.
+    /// Orders the transfer of the missing entities. Batches of earlier orders no longer count.
     private void order(Share share) {
         open.remove(share.order);
         share.order = ++orders;
@@ -386,7 +387,7 @@ final class CountRedistribution implements Redistribution {
         completeIfNothingIsMissing(plan);
     }
 
-    /// The share of a partition that has failed goes to the next one.
+    /// Redirects a transfer whose target has failed to the next healthy shard.
     private void reroute(Plan plan, Move lost) {
         survivors
                 .next(lost.to(), lost.from())

@@ -10,8 +10,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// Standbys take over for good: those that have replicas of the buckets of a failed partition are
-/// promoted, and it starts again as a standby of theirs.
+/// A recovery strategy that permanently promotes the replicas of a failed shard's buckets. The
+/// failed shard later rejoins as a standby.
 @Definition("standbys take over permanently, and the failed shard returns as a standby")
 public record Failover(
         @Setting(
@@ -58,8 +58,8 @@ public record Failover(
         return Optional.of(this);
     }
 
-    /// How a partition that has failed is kept from serving beside the one that takes over from it:
-    /// it may only have been paused.
+    /// How a failed shard, which may only have been paused, is kept from serving alongside its
+    /// successor.
     public enum Fencing {
         @Definition(
                 "the shard is told to stop serving as soon as it is declared failed. When it"

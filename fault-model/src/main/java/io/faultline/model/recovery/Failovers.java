@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Which partitions have taken over from others, and which of those may still serve what is theirs
-/// no longer, by the rules of [Failover].
+/// The coordinator's bookkeeping for the [Failover] strategy: when each shard was promoted, which
+/// failed shards are fenced, and which were replaced without fencing and may still be serving.
 final class Failovers {
 
     private final Optional<Failover> rules;
@@ -23,17 +23,17 @@ final class Failovers {
         this.rules = settings.strategy().failover();
     }
 
-    /// Whether partitions keep what they take over.
+    /// Whether takeovers are permanent, which is the case under the failover strategy.
     boolean areFinal() {
         return rules.isPresent();
     }
 
-    /// Whether a recovery is complete when others serve, wherever the failed partition is.
+    /// Whether a recovery completes without waiting for the failed shard to return.
     boolean areCompleteWithout() {
         return rules.filter(failover -> !failover.awaitsReturn()).isPresent();
     }
 
-    /// A partition has failed.
+    /// Fences a failed shard, if epoch fencing is configured.
     void failed(PartitionId partition) {
         if (fencing(Fencing.EPOCH)) {
             fenced.add(partition);
@@ -44,7 +44,7 @@ final class Failovers {
         return rules.map(Failover::fencing).filter(kind::equals).isPresent();
     }
 
-    /// One partition has taken over from another.
+    /// Records that one shard has taken over from another.
     void promoted(PartitionId heir, PartitionId from) {
         if (rules.isPresent()) {
             promoted.put(heir, Kronos.currentTime());
@@ -54,31 +54,31 @@ final class Failovers {
         }
     }
 
-    /// Whether a partition is to serve nothing, not even what it owns.
+    /// Whether a shard must serve nothing, not even its own buckets.
     boolean isFenced(PartitionId partition) {
         return fenced.contains(partition);
     }
 
-    /// Whether a partition is told nothing any more.
+    /// Whether a shard was replaced without fencing, and is sent no more assignments.
     boolean isForgotten(PartitionId partition) {
         return forgotten.contains(partition);
     }
 
-    /// A partition is healthy again.
+    /// Lifts the fence of a shard that is healthy again.
     ///
     /// @return whether it was fenced
     boolean returned(PartitionId partition) {
         return fenced.remove(partition);
     }
 
-    /// The node of a partition has started again.
+    /// Readmits a shard whose node has restarted.
     ///
-    /// @return whether it was forgotten
+    /// @return whether it had been replaced without fencing
     boolean joined(PartitionId partition) {
         return forgotten.remove(partition);
     }
 
-    /// How long it is until others may take over from a partition, in nanoseconds.
+    /// The nanoseconds until another shard may take over from this one.
     long cooldown(PartitionId partition) {
         var since = promoted.get(partition);
         return since == null

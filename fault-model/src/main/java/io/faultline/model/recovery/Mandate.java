@@ -15,11 +15,12 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
-/// What a controller does about failures in a term: it recovers partitions ([Recoveries]), pauses
-/// operations for that ([Pauses]), and says who owns what ([Redistribution]).
+/// The recovery machinery of a [Coordinator] for one leadership term. It wires together shard
+/// recovery ([Recoveries]), the pausing of operations ([Pauses]) and data assignment
+/// ([Redistribution]), and routes messages to them.
 ///
-/// Whatever it decides has a number, and those of a later term are higher. So partitions that have
-/// heard of a later term do nothing that an earlier one wants of them.
+/// Every decision carries a number with the term in its high bits. This is a fencing token: a shard
+/// that has heard from a later term ignores the orders of earlier ones.
 final class Mandate {
 
     private static final int TERM_BITS = 32;
@@ -39,9 +40,9 @@ final class Mandate {
 
     private List<Partition> partitions = List.of();
 
-    /// @param term terms count from 1
-    /// @param hazards what makes recoveries fail at the time
-    /// @param follow does what follows from a change of mind
+    /// @param term the term, from 1
+    /// @param hazards the active faults that make recoveries fail
+    /// @param follow applies the consequences of a status change
     Mandate(
             long term,
             ControllerRules rules,
@@ -84,9 +85,9 @@ final class Mandate {
                         follow);
     }
 
-    /// Introduces the partitions that it is responsible for.
+    /// Takes command of the shards.
     ///
-    /// @param controller who has the mandate
+    /// @param controller the coordinator of this term
     void meet(List<Partition> all, Coordinator controller) {
         partitions = all;
         all.forEach(partition -> partition.obey(controller));
@@ -103,14 +104,14 @@ final class Mandate {
         contacts.meet(supervisors);
     }
 
-    /// Begins with what an earlier mandate has left.
+    /// Takes over the state of the previous term.
     void inherit(Mandate before) {
         redistribution.inherit(before.redistribution);
     }
 
-    /// Breaks off what is under way.
+    /// Aborts all recoveries in progress.
     ///
-    /// @return the partitions whose recovery was complete at this instant, and that have yet to be
+    /// @return the shards whose recovery completed at this instant, and that have yet to be
     ///   declared healthy
     List<PartitionId> end() {
         recoveries.end();
@@ -133,9 +134,9 @@ final class Mandate {
         return suspicions.status(partition) == PartitionStatus.HEALTHY;
     }
 
-    // What messages say.
+    // Incoming messages.
 
-    /// A partition has started again, has forgotten everything, and asks how things stand.
+    /// Handles a restarted shard that asks for its state.
     void joined(PartitionId partition) {
         welcome(partition);
         redistribution.joined(partition);
@@ -143,7 +144,7 @@ final class Mandate {
         contacts.heardFrom(partition);
     }
 
-    /// Handles what is said to who has a mandate.
+    /// Routes a recovery message to the responsible component.
     void handle(Message message) {
         switch (message) {
             case Message.Quiesced(var partition, var pause) -> {
@@ -168,17 +169,17 @@ final class Mandate {
         }
     }
 
-    /// Moves entities if no recovery is under way and both partitions are healthy.
+    /// Moves entities if no recovery is in progress and both shards are healthy.
     ///
-    /// @param whenDone is told how many were moved
+    /// @param whenDone receives the number of entities moved
     void balance(Message.Move move, IntConsumer whenDone) {
         boolean allowed = pauses.isOver() && isHealthy(move.partition()) && isHealthy(move.to());
         redistribution.balance(
                 move.partition(), move.to(), allowed ? move.entities() : 0, whenDone);
     }
 
-    /// What partitions asked or answered in the meantime is lost, as is what was to be sent to them
-    /// again: each is told anew, and answers anew if it is to pause.
+    /// Resends every shard's state after a restart of the coordinator, which has lost incoming
+    /// messages and pending retransmissions. Shards that must pause acknowledge again.
     void restarted() {
         partitions.forEach(partition -> welcome(partition.id()));
         redistribution.restarted();
@@ -186,25 +187,25 @@ final class Mandate {
         contacts.restarted();
     }
 
-    /// Tells a partition what it owns and whether operations are paused.
+    /// Tells a shard what it owns and whether operations are paused.
     private void welcome(PartitionId partition) {
         redistribution.assign(partition);
         pauses.tell(partition);
     }
 
-    // What operators do.
+    // Operator actions.
 
-    /// Whether the partition's node is up, or could be started.
+    /// Whether the shard's node is up, or could be started.
     boolean isStartable(PartitionId partition) {
         return phaseWork.isStartable(partition);
     }
 
-    /// Has an operator start the partition's node if it is down.
+    /// Starts the shard's node if it is down, as an operator would.
     void restart(PartitionId partition) {
         phaseWork.restartByHand(partition);
     }
 
-    /// An operator has repaired a partition.
+    /// Handles a shard that an operator has repaired.
     void healed(PartitionId partition) {
         portions.healed(partition);
         redistribution.assign(partition);

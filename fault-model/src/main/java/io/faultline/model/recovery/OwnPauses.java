@@ -7,16 +7,16 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
 
-/// A recovery stops the partition that is recovered, and no other. That has failed, so nothing is
-/// waited for: if it is there all the same, or once it is back, it refuses operations until its
-/// recovery is over.
+/// A pause policy in which a recovery pauses only the recovering shard. That shard has failed, so
+/// the coordinator awaits no acknowledgement. If the shard is in fact up, or restarts, it rejects
+/// operations until its recovery ends.
 final class OwnPauses implements Pauses {
 
     private final ActorContext context;
     private final long[] numbers;
     private final Set<PartitionId> inside = new HashSet<>(); // never iterated
 
-    /// @param earlier a number that no pause of an earlier term exceeds
+    /// @param earlier an upper bound on the pause numbers of earlier terms
     OwnPauses(int partitions, ActorContext context, long earlier) {
         this.context = context;
         this.numbers = new long[partitions];

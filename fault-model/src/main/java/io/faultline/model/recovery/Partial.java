@@ -4,8 +4,8 @@ import io.faultline.model.Definition;
 import io.faultline.model.Probability;
 import io.faultline.model.Setting;
 
-/// A share of its entities comes back, in as much less time. The others are out of service until an
-/// operator asks for another recovery.
+/// A recovery scope that restores only a fraction of a failed shard's entities, in proportionally
+/// less time. The rest stay unavailable until an operator requests another recovery.
 @Definition(
         "a fraction of the shard's entities is recovered, in proportionally less time. The rest are"
                 + " unavailable until an operator requests another recovery")

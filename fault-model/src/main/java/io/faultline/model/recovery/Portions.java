@@ -6,8 +6,9 @@ import io.faultline.model.observation.Observed.EntitiesRestored;
 
 import java.util.BitSet;
 
-/// Which entities of partitions are out of service, and which of them are being brought back, by
-/// the [Scope] of recoveries. Where that is the whole, there is nothing to say.
+/// Tracks partial and rolling recoveries ([Scope]): how many of each shard's entities are
+/// unavailable, and how many the current batch restores. It keeps no state when shards are
+/// recovered whole.
 final class Portions {
 
     private final Scope scope;
@@ -24,12 +25,12 @@ final class Portions {
         this.next = new int[size];
     }
 
-    /// Whether everything comes back together.
+    /// Whether all of a shard's entities are recovered at once.
     private boolean isTrivial() {
         return scope instanceof Whole;
     }
 
-    /// A partition has failed that owns so many.
+    /// Marks all entities of a failed shard as unavailable.
     void failed(PartitionId partition, int entities) {
         if (!isTrivial()) {
             owned[partition.rank()] = entities;
@@ -38,22 +39,22 @@ final class Portions {
         }
     }
 
-    /// Goes on from what an earlier mandate has left.
+    /// Takes over the state of the previous term.
     void inherit(Portions before) {
         System.arraycopy(before.owned, 0, owned, 0, owned.length);
         System.arraycopy(before.missing, 0, missing, 0, missing.length);
     }
 
-    /// An operator has repaired a partition, which has all that it had.
+    /// Marks all entities of a shard as available, after an operator's repair.
     void healed(PartitionId partition) {
         if (!isTrivial()) {
             missing[partition.rank()] = 0;
         }
     }
 
-    /// An operator wants all of a partition back.
+    /// Makes the next batch cover all missing entities, at an operator's request.
     ///
-    /// @return whether any of it is missing
+    /// @return whether any are missing
     boolean wantAll(PartitionId partition) {
         boolean lacks = missing(partition) > 0;
         if (lacks) {
@@ -62,12 +63,12 @@ final class Portions {
         return lacks;
     }
 
-    /// How many entities of a partition are out of service.
+    /// The number of a shard's entities that are unavailable.
     int missing(PartitionId partition) {
         return isTrivial() ? 0 : missing[partition.rank()];
     }
 
-    /// More entities are to come back from now on.
+    /// Determines the size of the next batch.
     void begin(PartitionId partition) {
         if (!isTrivial()) {
             int rank = partition.rank();
@@ -75,21 +76,21 @@ final class Portions {
         }
     }
 
-    /// How many are to come back, at most.
+    /// The maximum number of entities in the current batch.
     int next(PartitionId partition) {
         return isTrivial() ? Integer.MAX_VALUE : next[partition.rank()];
     }
 
-    /// What share of the time for all that takes.
+    /// The current batch as a fraction of the shard, which scales the recovery time.
     double share(PartitionId partition) {
         return isTrivial() || owned[partition.rank()] == 0
                 ? 1
                 : (double) next[partition.rank()] / owned[partition.rank()];
     }
 
-    /// Those that were to come back are there.
+    /// Records that the current batch is restored.
     ///
-    /// @return whether the others follow by themselves
+    /// @return whether another batch follows automatically
     boolean restored(PartitionId partition) {
         if (isTrivial()) {
             return false;

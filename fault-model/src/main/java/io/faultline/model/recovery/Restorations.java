@@ -10,15 +10,15 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/// The part of a controller that has partitions go back to their checkpoints, and waits until they
-/// have.
+/// The coordinator's side of recovery from a checkpoint. It asks a shard to restore its state once
+/// its node is up, asks again if the node restarts, and tracks the response.
 final class Restorations {
 
     private final ActorContext context;
     private final Map<PartitionId, Question> questions = new HashMap<>(); // never iterated
     private long asked;
 
-    /// What a partition was last asked, and what it has answered.
+    /// The latest request to a shard, and its response.
     private static final class Question {
         private final long number;
         private Optional<Boolean> answer = Optional.empty();
@@ -33,12 +33,12 @@ final class Restorations {
         this.context = context;
     }
 
-    /// The state of a partition is to be restored as soon as its node is up.
+    /// Notes that a shard must restore its state as soon as its node is up.
     void await(PartitionId partition) {
         questions.put(partition, new Question(++asked));
     }
 
-    /// The node of a partition is up: if its state is to be restored, the partition is asked to.
+    /// Sends the pending request, if any, now that the shard's node is up.
     void begin(PartitionId partition) {
         if (questions.containsKey(partition)) {
             ask(partition);
@@ -49,7 +49,7 @@ final class Restorations {
         context.send(partition, new Restore(partition, questions.get(partition).number));
     }
 
-    /// A partition has started again, and has forgotten what it was asked.
+    /// Resends an unanswered request to a shard that has restarted.
     void joined(PartitionId partition) {
         var question = questions.get(partition);
         if (question != null && question.answer.isEmpty()) {
@@ -67,8 +67,8 @@ final class Restorations {
         }
     }
 
-    /// Whether a partition has answered, or was not asked; if it has still to, `whenComplete` is
-    /// run when it has.
+    /// Whether no response is outstanding from a shard. If one is, `whenComplete` runs when it
+    /// arrives.
     boolean isComplete(PartitionId partition, Runnable whenComplete) {
         var question = questions.get(partition);
         if (question == null || question.answer.isPresent()) {
@@ -78,13 +78,13 @@ final class Restorations {
         return false;
     }
 
-    /// Whether a partition has answered that it cannot have its state back.
+    /// Whether a shard has reported that it cannot restore its state.
     boolean hasFailed(PartitionId partition) {
         var question = questions.get(partition);
         return question != null && question.answer.equals(Optional.of(false));
     }
 
-    /// An attempt is over, and whatever the partition answers is of no interest.
+    /// Forgets the request at the end of an attempt, so that a late response is ignored.
     void over(PartitionId partition) {
         questions.remove(partition);
     }

@@ -9,8 +9,8 @@ import io.faultline.model.checkpoint.CheckpointSettings;
 import java.time.Duration;
 import java.util.List;
 
-/// The partition goes back to a checkpoint on the disk of its node, and loses what came after it;
-/// no entity moves.
+/// A recovery strategy in which the failed shard rolls back to a checkpoint on its node's disk and
+/// loses all later work. No entities move to other shards.
 @Definition("the shard rolls back to a checkpoint and loses all later work; no entities move")
 public record Restore(
         @Setting(value = "how checkpoints are written and read", byDefault = "{}")

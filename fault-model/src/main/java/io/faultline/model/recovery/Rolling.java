@@ -6,7 +6,7 @@ import io.faultline.model.Setting;
 
 import java.time.Duration;
 
-/// So many of its entities come back at a time, and the next ones after them.
+/// A recovery scope that restores a failed shard's entities in successive batches of a fixed size.
 @Definition("the shard's entities are recovered `batch` at a time")
 public record Rolling(
         @Setting("the number of entities recovered at a time") int batch,

@@ -2,19 +2,20 @@ package io.faultline.model.recovery;
 
 import java.time.Duration;
 
-/// How much of a failed partition a recovery brings back, and how much of it at a time.
+/// The setting for how many of a failed shard's entities a recovery restores: all at once, only a
+/// fraction, or in batches.
 public sealed interface Scope permits Whole, Partial, Rolling {
 
-    /// How many of the entities come back next.
+    /// The number of entities in the next batch.
     ///
-    /// @param owned how many the partition owns
-    /// @param missing how many of them are out of service
+    /// @param owned how many entities the shard owns
+    /// @param missing how many of them are unavailable
     int next(int owned, int missing);
 
-    /// Whether what is left follows by itself.
+    /// Whether further batches follow automatically.
     boolean goesOn();
 
-    /// How long operations go on before more is brought back.
+    /// How long operations resume between batches.
     default Duration gap() {
         return Duration.ZERO;
     }

@@ -19,9 +19,9 @@ import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Recoveries stop all partitions, by the rules of [Quiescence]: the controller tells them, waits
-/// for the answers of those that have not failed, but no longer than it may, and observes how that
-/// ends.
+/// A pause policy in which recoveries pause all shards, following the [Quiescence] state machine.
+/// The coordinator sends the pause, waits up to a timeout for the shards that have not failed to
+/// drain their operations, and records the outcome in the trace.
 final class SharedPause implements Pauses {
 
     private final RecoverySettings settings;
@@ -33,9 +33,9 @@ final class SharedPause implements Pauses {
     private Optional<Timer> timeout = Optional.empty();
     private long since;
 
-    /// @param suspicions who has failed
-    /// @param earlier a number that no pause of an earlier term exceeds
-    /// @param timedOut what is done when the time for operations in flight is over
+    /// @param suspicions the status of each shard
+    /// @param earlier an upper bound on the pause numbers of earlier terms
+    /// @param timedOut called when in-flight operations have not drained in time
     SharedPause(
             RecoverySettings settings,
             Suspicions suspicions,

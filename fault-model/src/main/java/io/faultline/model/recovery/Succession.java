@@ -7,11 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// What controllers have in common that follow each other in office: whatever outside of the model
-/// listens to them or interferes with them, and what the last of them has left to the next.
+/// The state shared by the successive coordinators of a run: the subscribers, the injected recovery
+/// faults, and the state of the latest coordinator, which its successor inherits.
 ///
-/// A decision takes effect when it is replicated, and with it goes what a successor has to know. So
-/// one who is no longer the last, and has not heard of it, decides nothing any more.
+/// This models a replicated log of decisions: a decision takes effect only when it is replicated,
+/// so a superseded coordinator decides nothing, even before it learns of its successor.
 public final class Succession {
 
     private final Subscribers subscribers = new Subscribers();
@@ -19,19 +19,19 @@ public final class Succession {
     private List<Prevention> prevented = List.of();
     private Optional<Legacy> last = Optional.empty();
 
-    /// What a controller knows that took office.
+    /// The state of a coordinator that has taken office.
     record Legacy(View view, Mandate mandate) {}
 
     Subscribers subscribers() {
         return subscribers;
     }
 
-    /// What makes recoveries fail at the time.
+    /// The active faults that make recoveries fail.
     List<Hazard> hazards() {
         return hazards;
     }
 
-    /// The failures that do not happen.
+    /// The failures that are suppressed in this run.
     List<Prevention> prevented() {
         return prevented;
     }
@@ -40,20 +40,19 @@ public final class Succession {
         prevented = List.copyOf(failures);
     }
 
-    /// What the last controller knows, if there was one.
+    /// The state of the latest coordinator, if there has been one.
     Optional<Legacy> last() {
         return last;
     }
 
-    /// A controller takes office. If others have done so in a later term, it is none of those who
-    /// follow each other, and will hear of that.
+    /// Records that a coordinator takes office, unless one with a later term already has.
     void enter(View view, Mandate mandate) {
         if (last.filter(legacy -> legacy.mandate.term() > mandate.term()).isEmpty()) {
             last = Optional.of(new Legacy(view, mandate));
         }
     }
 
-    /// Whether the controller with this mandate has no successor.
+    /// Whether the coordinator of this term has no successor.
     boolean isLast(Mandate mandate) {
         return last.filter(legacy -> legacy.mandate == mandate).isPresent();
     }

@@ -2,7 +2,7 @@ package io.faultline.model.recovery;
 
 import io.faultline.model.Definition;
 
-/// All of its entities come back together.
+/// A recovery scope that restores all of a failed shard's entities at once.
 @Definition("all of a shard's entities are recovered at once")
 public record Whole() implements Scope {
 

@@ -2,7 +2,8 @@ package io.faultline.model.replication;
 
 import io.faultline.model.Definition;
 
-/// To which replicas clients send what they want.
+/// The setting for which replicas a client sends a read or write to: all, or only as many as the
+/// consistency level requires.
 public enum Asked {
     @Definition("all replicas")
     ALL,

@@ -2,7 +2,8 @@ package io.faultline.model.replication;
 
 import io.faultline.model.Definition;
 
-/// How many replicas have to answer before a client takes a write or a read to be done.
+/// The consistency level of a read or write: how many replicas must respond before the client
+/// considers it complete.
 public enum Consistency {
     @Definition("the first replica")
     ONE,
@@ -13,7 +14,7 @@ public enum Consistency {
     @Definition("all replicas")
     ALL;
 
-    /// @param factor how many replicas there are
+    /// @param factor the replication factor
     int needed(int factor) {
         return switch (this) {
             case ONE -> 1;

@@ -31,8 +31,9 @@ import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// Clients that write and read keys. They ask the partitions that have replicas, and take the first
-/// answers: as many as it takes.
+/// The clients of the leaderless key-value store. They send each read or write to the key's
+/// replicas, complete it once the consistency level is met, and optionally perform read repair.
+/// They also track acknowledged versions, to record how stale each read is.
 @Entity
 public final class KeyClients {
 
@@ -44,11 +45,11 @@ public final class KeyClients {
     private final Map<Long, Wish> open = new HashMap<>(); // never iterated
     private long number;
 
-    // Of each key, the version that was written last, and when which ones were confirmed.
+    // For each key, the last version issued, and the time at which each version was acknowledged.
     private final long[] written;
     private final List<NavigableMap<Long, Long>> confirmed;
 
-    /// Where they are found in the network.
+    /// The clients' network endpoint.
     private final class Address extends Beside {
 
         Address(Node node) {
@@ -61,7 +62,7 @@ public final class KeyClients {
         }
     }
 
-    /// What a client wants.
+    /// A read or write in progress.
     static final class Wish {
         private final int key;
         private final Optional<Version> written;
@@ -72,7 +73,7 @@ public final class KeyClients {
         private final SequencedMap<PartitionId, Version> answers = new LinkedHashMap<>();
         private Timer patience;
 
-        /// @param newest the newest version that is confirmed now
+        /// @param newest the newest version acknowledged when the operation starts
         private Wish(int key, Optional<Version> written, int needed, int asked, long newest) {
             this.key = key;
             this.written = written;
@@ -92,8 +93,8 @@ public final class KeyClients {
         }
     }
 
-    /// @param replicas of each key
-    /// @param place beside which node they are
+    /// @param replicas the replicas of each key
+    /// @param place the node at which the clients are located
     KeyClients(Replication settings, List<List<Replica>> replicas, Node place) {
         this.settings = settings;
         this.replicas = replicas;
@@ -105,7 +106,7 @@ public final class KeyClients {
                         .toList();
     }
 
-    /// They begin to write and read.
+    /// Starts the Poisson streams of writes and reads.
     public void start() {
         settings.writes().ifPresent(this::awaitWrite);
         settings.reads().ifPresent(this::awaitRead);
@@ -134,24 +135,24 @@ public final class KeyClients {
         return Kronos.random("replication.keys").nextInt(replicas.size());
     }
 
-    /// A client writes a key, and others will.
+    /// Writes a random key, and schedules the next write.
     public void writeAny(Rate rate) {
         beginWrite(any());
         awaitWrite(rate);
     }
 
-    /// A client reads a key, and others will.
+    /// Reads a random key, and schedules the next read.
     public void readAny(Rate rate) {
         beginRead(any());
         awaitRead(rate);
     }
 
-    /// A client writes a key.
+    /// Writes a key once.
     public void write(int key) {
         beginWrite(key);
     }
 
-    /// A client reads a key.
+    /// Reads a key once.
     public void read(int key) {
         beginRead(key);
     }
@@ -203,7 +204,7 @@ public final class KeyClients {
         replica.host().network().send(address, replica, request);
     }
 
-    /// An answer reaches the clients.
+    /// Handles a replica's response.
     public void answered(Envelope envelope) {
         if (address.node().network().arrives(envelope)
                 && !envelope.isCopy()
@@ -248,7 +249,7 @@ public final class KeyClients {
                 new KeyRead(wish.key, version, missed.size(), Duration.ofNanos(stale), wish.age()));
     }
 
-    /// Those who have something older than others get the newest.
+    /// Read repair: sends the newest version to the replicas that returned an older one.
     private void repair(Wish wish) {
         var best = wish.best();
         for (var replica : replicas.get(wish.key)) {
@@ -260,7 +261,7 @@ public final class KeyClients {
         }
     }
 
-    /// A client waits no longer.
+    /// Ends an operation at its timeout, and records a failure if too few replicas responded.
     public void timedOut(long mine) {
         var wish = open.remove(mine);
         int answers = wish.answers.size();

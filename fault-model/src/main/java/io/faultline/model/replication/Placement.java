@@ -2,7 +2,7 @@ package io.faultline.model.replication;
 
 import io.faultline.model.Definition;
 
-/// Which partitions have the replicas of a key.
+/// The policy that chooses which shards hold the replicas of a key.
 public enum Placement {
     @Definition("shards with consecutive ranks")
     IN_ORDER,

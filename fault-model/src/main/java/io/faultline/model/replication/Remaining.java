@@ -3,8 +3,8 @@ package io.faultline.model.replication;
 import io.faultline.kernel.entity.Kronos;
 import io.faultline.model.observation.ReplicaObserved.KeyLost;
 
-/// How many replicas of each key there really are. No actor may ask; it is observed when the last
-/// one is gone.
+/// The ground-truth number of replicas of each key. Actors cannot read it; it only records in the
+/// trace when a key loses its last replica.
 final class Remaining {
 
     private final int[] replicas;

@@ -22,8 +22,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// What a partition stores of keys, and others store alike. It outlives a crash, and is lost with
-/// the machine.
+/// The actor that stores one shard's replicas in the leaderless key-value store. It serves reads
+/// and writes, keeps the newest version of each key, and runs anti-entropy with other shards.
+/// Flushed data survives a crash, but not a wipe.
 @Entity
 public final class Replica extends Actor {
 
@@ -34,7 +35,8 @@ public final class Replica extends Actor {
     private final SortedMap<Integer, Version> stored = new TreeMap<>();
     private final SortedMap<Integer, Version> saved = new TreeMap<>(); // what a crash leaves
 
-    // Who else has replicas of which of its keys, in order of rank, and with whom it compared last.
+    // The shards that share keys with this one, in rank order, the keys shared with each, and the
+    // position of the round-robin for anti-entropy.
     private List<Replica> others = List.of();
     private List<List<Integer>> shared = List.of();
     private int compared;
@@ -48,16 +50,16 @@ public final class Replica extends Actor {
         this.journal = settings.flush().map(flush -> new Journal(toString(), host(), flush));
     }
 
-    /// One of the replicas in a system that has any.
+    /// Returns an arbitrary replica of a system that has replication.
     ///
-    /// @param nodes those that host partitions
+    /// @param nodes the nodes that host shards
     public static Replica anyOf(List<Node> nodes) {
         return nodes.getFirst().resident(Replica.class, _ -> true);
     }
 
-    /// Introduces the others that have replicas of its keys.
+    /// Sets the other shards that replicate any of this shard's keys.
     ///
-    /// @param shared which keys those are, for each of the others
+    /// @param shared the keys shared with each of them
     @NonEvent
     void meet(List<Replica> others, List<List<Integer>> shared, KeyClients clients) {
         this.others = others;
@@ -65,7 +67,7 @@ public final class Replica extends Actor {
         this.clients = clients;
     }
 
-    /// Has it store a key from the start.
+    /// Stores the initial version of a key.
     @NonEvent
     void give(int key) {
         stored.put(key, new Version(0, 0));
@@ -78,13 +80,13 @@ public final class Replica extends Actor {
         return id;
     }
 
-    /// Those who write and read keys.
+    /// The clients of the store.
     @NonEvent
     public KeyClients clients() {
         return clients;
     }
 
-    /// It begins to compare what it has with others, if it is to.
+    /// Starts anti-entropy, if it is configured.
     public void start() {
         if (host().isUp()) {
             awaitComparison();
@@ -98,7 +100,7 @@ public final class Replica extends Actor {
                         whileUp(period.toNanos(), Turn.TIMER.of(id), () -> this.compare()));
     }
 
-    /// It is time to compare what it has with another.
+    /// Starts an anti-entropy exchange with the next shard.
     public void compare() {
         if (!remembers()) {
             return;
@@ -133,7 +135,7 @@ public final class Replica extends Actor {
         }
     }
 
-    /// The turn of a client has come.
+    /// Executes a request that has reached the head of the node's queue.
     private void serve(Request request) {
         if (!remembers()) {
             return;
@@ -146,7 +148,7 @@ public final class Replica extends Actor {
         }
     }
 
-    /// Whether its disk has what it has confirmed. If not, it takes no part.
+    /// Whether the journal is readable. If it is not, this replica does not participate.
     private boolean remembers() {
         return journal.filter(written -> !written.isReadable()).isEmpty();
     }
@@ -164,8 +166,8 @@ public final class Replica extends Actor {
         return other.isAfter(one) ? other : one;
     }
 
-    /// What was written is on the disk, or will be. If the disk has failed, the client hears
-    /// nothing.
+    /// Acknowledges a write that the journal has accepted. After a disk failure, this is not called
+    /// and the client gets no response.
     private void flushed(Optional<Request> request) {
         request.filter(asked -> asked.number() > 0).ifPresent(this::answer);
     }

@@ -21,8 +21,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/// Keys that several partitions store alike, and none owns. Clients write and read them by asking
-/// several, and go by the first answers.
+/// The `replication` section of a scenario: a leaderless, Dynamo-style key-value store. Each key is
+/// stored on several shards, and clients read and write with tunable consistency levels.
 public record Replication(
         @Setting(value = "the number of replicas of each key", byDefault = "3") int factor,
         @Setting(value = "the number of keys", byDefault = "100") int keys,
@@ -121,7 +121,7 @@ public record Replication(
         });
     }
 
-    /// Tells each replica who has the same keys.
+    /// Gives each replica its keys, and the other replicas that share them.
     private void introduce(List<int[]> ranks, List<Replica> replicas, KeyClients clients) {
         var shared = new ArrayList<SortedMap<Integer, List<Integer>>>();
         replicas.forEach(_ -> shared.add(new TreeMap<>()));
@@ -145,7 +145,7 @@ public record Replication(
         }
     }
 
-    /// The ranks of the partitions that have replicas of each key.
+    /// The ranks of the shards that hold each key's replicas.
     private List<int[]> sites(Topology topology) {
         var sites =
                 new Sites(
@@ -158,12 +158,12 @@ public record Replication(
         return sites.place(keys, placement, Kronos.random("replication.placement"));
     }
 
-    /// Each permutation puts a partition together with `factor` - 1 others.
+    /// Each permutation groups a shard with `factor - 1` others.
     private int permutations() {
         return scatter.map(others -> Math.ceilDiv(others, factor - 1)).orElse(1);
     }
 
-    /// Where it makes no difference, all places are one domain.
+    /// Without the `apart` setting, all locations form one domain.
     private String domain(Location location) {
         return apart.map(location::in).orElse("");
     }

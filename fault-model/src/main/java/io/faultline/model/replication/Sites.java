@@ -10,8 +10,9 @@ import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Chooses partitions, by their ranks, for the replicas of keys. No two are on one node, and they
-/// are spread over domains as evenly as can be.
+/// Chooses the shards, by rank, that hold each key's replicas: consecutive, random or from
+/// copysets. No two replicas share a node, and replicas are spread over failure domains as evenly
+/// as possible.
 final class Sites {
 
     private final int[] nodes;
@@ -20,10 +21,10 @@ final class Sites {
     private final int factor;
     private final int permutations;
 
-    /// @param nodes the node of each partition
-    /// @param domains the domain of each partition; the same for all where it makes no difference
-    /// @param factor how many replicas a key has
-    /// @param permutations how often partitions are divided into copysets
+    /// @param nodes the node of each shard
+    /// @param domains the failure domain of each shard; all equal if domains do not matter
+    /// @param factor the replication factor
+    /// @param permutations how many times the shards are divided into copysets
     Sites(int[] nodes, String[] domains, int factor, int permutations) {
         this.nodes = nodes;
         this.domains = domains;
@@ -32,9 +33,9 @@ final class Sites {
         this.permutations = permutations;
     }
 
-    /// The partitions that have replicas of each key.
+    /// Returns the shards that hold each key's replicas.
     ///
-    /// @param chance of no use if keys are placed in order
+    /// @param chance unused if keys are placed in order
     List<int[]> place(int keys, Placement placement, RandomStream chance) {
         return switch (placement) {
             case IN_ORDER ->
@@ -60,7 +61,7 @@ final class Sites {
         };
     }
 
-    /// Divides the partitions into sets. Those that are left over have nothing.
+    /// Divides the shards into copysets. Leftover shards are in none.
     private List<int[]> copysets(RandomStream chance) {
         var order = new Deck(chance).shuffled();
         var left = new ArrayList<>(IntStream.range(0, nodes.length).map(order).boxed().toList());
@@ -79,15 +80,14 @@ final class Sites {
         return sets;
     }
 
-    /// Begins with the domains of which most are left, so that the last sets can be spread, too.
+    /// Sorts the domains with the most remaining shards first, so the last sets can be spread too.
     private void fullestFirst(List<Integer> ranks) {
         var sizes = new HashMap<String, Integer>(); // never iterated
         ranks.forEach(rank -> sizes.merge(domains[rank], 1, Integer::sum));
         ranks.sort(Comparator.comparingInt(rank -> -sizes.get(domains[rank])));
     }
 
-    /// Of some candidates, one after the other that shares its domain with the fewest chosen so
-    /// far; of several the first.
+    /// Greedily picks candidates, each time the first whose domain has the fewest picks so far.
     private int[] pick(int candidates, IntUnaryOperator candidate) {
         var chosen = new int[factor];
         for (int size = 0; size < factor; size++) {
@@ -107,8 +107,7 @@ final class Sites {
         return chosen;
     }
 
-    /// How many of those chosen are in the domain of a partition; as many as there can be if one of
-    /// them is on its node.
+    /// The number of chosen shards in a shard's domain; the maximum value if one is on its node.
     private long neighbours(int rank, int[] chosen, int size) {
         long count = 0;
         for (int i = 0; i < size; i++) {
@@ -120,7 +119,7 @@ final class Sites {
         return count;
     }
 
-    /// All ranks, shuffled as far as they are looked at.
+    /// A lazy Fisher-Yates shuffle of all ranks.
     private final class Deck {
         private final int[] ranks = IntStream.range(0, nodes.length).toArray();
         private final RandomStream chance;
@@ -130,7 +129,7 @@ final class Sites {
             this.chance = chance;
         }
 
-        /// A new order, whatever the last one was.
+        /// Starts a new permutation, independent of the last.
         IntUnaryOperator shuffled() {
             drawn = 0;
             return this::at;
