@@ -6,8 +6,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// Tells what a client asks of a service and what comes back, in lines that Faultline judges: `call
-/// 7: write x 3`, `call 7 returned`.
+/// Logs a test client's operations to standard output, as the history that Faultline checks for
+/// consistency. Each call prints an invocation line, `call 7: write x 3`, and a completion line,
+/// such as `call 7 returned`.
 public final class Calls {
 
     private static final int RADIX = 36;
@@ -16,12 +17,12 @@ public final class Calls {
 
     private Calls() {}
 
-    /// Makes a call, and tells it.
+    /// Makes a call, and logs its invocation and outcome.
     ///
-    /// @param what an operation, its object, and what it takes, such as `write x 3`
-    /// @param call returns when the service has answered; a call that throws may have had an
+    /// @param what the operation, its object and its argument, such as `write x 3`
+    /// @param call returns when the service has responded; a call that throws may have had an
     ///   effect, unless it throws [RefusedException]
-    /// @return whether the service has answered
+    /// @return whether the service has responded
     public static boolean make(String what, Callable<String> call) throws InterruptedException {
         int number = COUNT.incrementAndGet();
         System.out.println("call " + number + ": " + what);
@@ -40,7 +41,7 @@ public final class Calls {
         }
     }
 
-    /// A name for this start of a client: what it writes must not have been written before.
+    /// Returns a name for this incarnation of the client, to keep its written values unique.
     static String newName() {
         var start = Integer.toString(ThreadLocalRandom.current().nextInt(STARTS), RADIX);
         try {

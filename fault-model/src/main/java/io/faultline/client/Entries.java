@@ -4,8 +4,9 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 
-/// Numbered entries that clients write to a service, and look for later. The expectation
-/// `no-acknowledged-write-lost` judges whether they are there.
+/// A test workload for lost writes: clients add uniquely named entries to a service, and later read
+/// them back from every server. The expectation `no-acknowledged-write-lost` checks that all
+/// acknowledged entries are present.
 public final class Entries {
 
     private static final Duration RETRY = Duration.ofMillis(500);
@@ -23,14 +24,14 @@ public final class Entries {
     /// Reads entries.
     public interface Read {
 
-        /// @param server the name of the one that is asked
-        /// @return all entries that it has; a copy that lags has to catch up first
+        /// @param server the name of the server to read from
+        /// @return all entries on that server; a lagging replica must catch up first
         Collection<String> read(String server) throws Exception;
     }
 
-    /// Writes one entry after the other, each with a new name, for as long as the program runs.
+    /// Writes uniquely named entries in a loop, for as long as the program runs.
     ///
-    /// @param pause between two of them
+    /// @param pause the time between two writes
     public static void write(Duration pause, Write write) throws InterruptedException {
         var name = Calls.newName();
         for (int i = 1; true; i++) {
@@ -69,7 +70,7 @@ public final class Entries {
                 Thread.sleep(RETRY);
             }
         } catch (InterruptedException e) {
-            // It is to end.
+            // The interrupt asks this thread to end.
         }
     }
 }

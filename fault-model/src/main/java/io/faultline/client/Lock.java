@@ -2,22 +2,23 @@ package io.faultline.client;
 
 import java.time.Duration;
 
-/// A lock that a service gives to one client at a time. The expectation `linearizable` judges
-/// whether two had it at once. A client that ends loses it.
+/// A test workload for a distributed lock, implemented with the client of the service under test.
+/// The expectation `linearizable` checks that no two clients held the lock at once. A client that
+/// terminates loses the lock.
 public interface Lock {
 
-    /// Waits until this client has the lock.
+    /// Blocks until this client holds the lock.
     ///
-    /// @throws Exception unless it has it
+    /// @throws Exception if the lock was not acquired
     void acquire() throws Exception;
 
-    /// Gives it back.
+    /// Releases the lock.
     void release() throws Exception;
 
-    /// Acquires and releases a lock again and again, for as long as the program runs.
+    /// Acquires and releases a lock in a loop, for as long as the program runs.
     ///
-    /// @param name the same for all clients that want this lock
-    /// @param held how long it is held, and not wanted after that
+    /// @param name the same for all clients that use this lock
+    /// @param held how long to hold the lock, and how long to pause after releasing it
     static void use(String name, Duration held, Lock lock) throws InterruptedException {
         while (true) {
             boolean isHeld =

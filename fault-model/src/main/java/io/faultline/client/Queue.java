@@ -2,22 +2,22 @@ package io.faultline.client;
 
 import java.time.Duration;
 
-/// A queue of jobs, each of which one client is to get. The expectation `linearizable` judges
-/// whether one was lost, or came twice.
+/// A test workload for a distributed queue, implemented with the client of the service under test.
+/// Each job must go to exactly one client; the expectation `linearizable` checks that none was lost
+/// or delivered twice.
 public interface Queue {
 
     /// @throws Exception unless the service has acknowledged it
     void put(String job) throws Exception;
 
-    /// @return the next job, which is not given to others; an empty text if there is none
-    /// @throws Exception unless the service has answered
+    /// @return the next job, which no other client gets; an empty string if there is none
+    /// @throws Exception unless the service has responded
     String take() throws Exception;
 
-    /// Puts one job after the other into a queue, each with a new name, for as long as the program
-    /// runs.
+    /// Puts uniquely named jobs into a queue in a loop, for as long as the program runs.
     ///
     /// @param name the same for all clients that use this queue
-    /// @param pause between two jobs
+    /// @param pause the time between two jobs
     static void fill(String name, Duration pause, Queue queue) throws InterruptedException {
         var writer = Calls.newName();
         for (int i = 1; true; i++) {
@@ -32,9 +32,9 @@ public interface Queue {
         }
     }
 
-    /// Takes one job after the other, for as long as the program runs.
+    /// Takes jobs in a loop, for as long as the program runs.
     ///
-    /// @param pause between two jobs
+    /// @param pause the time between two jobs
     static void drain(String name, Duration pause, Queue queue) throws InterruptedException {
         while (true) {
             Calls.make("take " + name, queue::take);

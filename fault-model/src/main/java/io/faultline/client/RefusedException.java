@@ -1,7 +1,8 @@
 package io.faultline.client;
 
-/// Thrown by a call that certainly had no effect and never will, for example because the connection
-/// was refused before anything was sent. Any other exception leaves the outcome of a call unknown.
+/// Thrown by a test client's call that definitely had no effect and never will, for example because
+/// the connection was refused before anything was sent. Any other exception leaves the outcome of a
+/// call unknown.
 public final class RefusedException extends Exception {
 
     private static final long serialVersionUID = 1;

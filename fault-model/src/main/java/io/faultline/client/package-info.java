@@ -1,3 +1,3 @@
-/// Clients for services of any kind, which tell their [calls][Calls] so that these can be judged.
-/// They need nothing but the JDK, and run in virtual time as well as against a real service.
+/// Test workloads for any service, which log their [calls][Calls] as a history that can be checked.
+/// They depend only on the JDK, and run in virtual time as well as against a real service.
 package io.faultline.client;

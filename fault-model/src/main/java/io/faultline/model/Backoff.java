@@ -2,8 +2,8 @@ package io.faultline.model;
 
 import java.time.Duration;
 
-/// How long to wait after a failed attempt: `base`, then each time `factor` times as long, up to
-/// `cap`.
+/// The settings of exponential backoff between retries: the delay starts at `base` and grows by
+/// `factor` after each failed attempt, up to `cap`, with optional jitter.
 public record Backoff(
         @Setting(value = "the delay after the first failed attempt", byDefault = "100ms")
                 Duration base,
@@ -20,12 +20,12 @@ public record Backoff(
         }
     }
 
-    /// Whether each wait is longer than the one before, as long as it is less than `cap`.
+    /// Whether the delay increases until it reaches `cap`.
     public boolean grows() {
         return factor > 1 && base.isPositive();
     }
 
-    /// The wait after a failed attempt, before chance varies it.
+    /// Returns the delay after a failed attempt, before jitter.
     ///
     /// @param attempt the attempt that failed, from 1
     public Duration after(int attempt) {
@@ -36,7 +36,7 @@ public record Backoff(
         return Duration.ofNanos(Math.min(Math.round(nanos), cap.toNanos()));
     }
 
-    /// All waits after so many failed attempts together, before chance varies them.
+    /// Returns the sum of the delays after this many failed attempts, before jitter.
     public double totalNanos(int attempts) {
         double total = 0;
         double wait = base.toNanos();

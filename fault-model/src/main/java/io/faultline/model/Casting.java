@@ -1,8 +1,8 @@
 package io.faultline.model;
 
-/// Knows which program plays which role.
+/// Looks up whether a simulated program currently has a named role, such as leader.
 public interface Casting {
 
-    /// Whether the program of that name plays a role now.
+    /// Whether the named program has the role now.
     boolean isPlayed(String role, String program);
 }

@@ -7,11 +7,11 @@ import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.List;
 
-/// Copies of records in which some components are others.
+/// Copies a record with some components replaced, like a `with` expression. It uses reflection, and
+/// calls the canonical constructor, so the copy is validated.
 public final class Changed {
 
-    /// The JDK finds a way to call a method or constructor when that is first used, which takes
-    /// much longer than the call.
+    /// Caches the reflective objects, since their first use is much slower than a call.
     private static final ClassValue<Shape> SHAPES =
             new ClassValue<>() {
                 @Override
@@ -20,9 +20,9 @@ public final class Changed {
                 }
             };
 
-    /// What is known of a record class.
+    /// The accessors and canonical constructor of a record class.
     ///
-    /// @param names of its components, in order
+    /// @param names the component names, in order
     private record Shape(List<String> names, Method[] accessors, Constructor<?> constructor) {
 
         static Shape of(Class<?> type) {
@@ -51,9 +51,9 @@ public final class Changed {
 
     private Changed() {}
 
-    /// A copy of a record.
+    /// Returns a copy of a record with the given components replaced.
     ///
-    /// @param changes names of components, each followed by its value
+    /// @param changes component names, each followed by its new value
     public static <R extends Record> R in(R record, Object... changes) {
         @SuppressWarnings("unchecked")
         var type = (Class<R>) record.getClass();
@@ -76,7 +76,7 @@ public final class Changed {
         return of(type, arguments);
     }
 
-    /// A record of a class.
+    /// Creates a record through its canonical constructor.
     ///
     /// @param arguments all components
     public static <R> R of(Class<R> type, Object... arguments) {

@@ -6,15 +6,16 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/// Says what a name in a file stands for: a kind of fault, an observation, a choice.
+/// Documents a name that appears in scenario or result files, such as a fault kind, an observation
+/// or an enum value.
 ///
-/// `faultline help` prints it, and the pages in `docs/reference` are written from it, so that it is
-/// said once, where the kind is declared. For the components of a record see [Setting].
+/// `faultline help` prints the text, and the pages in `docs/reference` are generated from it. For
+/// the components of a record, see [Setting].
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.FIELD})
 public @interface Definition {
 
-    /// The definition, without a full stop at its end. Names in files stand between backticks.
+    /// The definition, without a final full stop. Names used in files go between backticks.
     String value();
 }

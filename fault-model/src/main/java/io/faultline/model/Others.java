@@ -6,8 +6,8 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/// Marks a component, a map with texts as keys, that takes all keys of the mapping which are those
-/// of no other component: `{ classPath: lib/*, server: { … }, client: { … } }`.
+/// Marks a `Map` component of a settings record as the catch-all for the YAML keys that match no
+/// other component, like `server` and `client` in `{ classPath: lib/*, server: {…}, client: {…} }`.
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)

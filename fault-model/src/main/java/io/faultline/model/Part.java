@@ -1,15 +1,14 @@
 package io.faultline.model;
 
-/// A part of the protocol, which installs itself in a system: it brings its actors, and subscribes
-/// to what they have to know.
+/// A pluggable feature of the modelled cluster's protocol, such as checkpointing. It installs its
+/// actors into the system and subscribes them to the events that they need.
 ///
-/// As a rule it is a record of settings, which may serve many runs at once. What belongs to one run
-/// is in the actors. Parts are installed, introduced and started in one order, that of
-/// [Protocol#parts]; so are those told of a change who subscribed to it in [#install].
+/// A part is usually an immutable settings record, shared by concurrent runs; the actors hold the
+/// state of a run. Parts are installed, started and notified in the order of [Protocol#parts].
 public interface Part {
 
-    /// Makes its actors, when there are nodes and a coordinator, but no partitions yet, and says
-    /// what is to be done when there are, and when the run begins. On a node its actors come before
-    /// partitions: they are told earlier that it crashes or starts again.
+    /// Creates the part's actors, and registers callbacks for when the shards exist and when the
+    /// run starts. At this point nodes and the coordinator exist, but shards do not, so these
+    /// actors learn of a node's crash or restart before its shards do.
     void install(PartContext context);
 }

@@ -14,65 +14,65 @@ import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 
-/// The system as the [Part]s see it that are installed in it.
+/// The API through which a protocol feature ([Part]) installs itself in the modelled cluster: it
+/// exposes nodes, shards and controllers, adds actors, and registers start-up callbacks.
 public interface PartContext {
 
     Topology topology();
 
     Protocol protocol();
 
-    /// Has this done when the partitions are there, in order of rank, and the controllers know
-    /// them.
+    /// Registers a callback for when the shards exist and the controllers know them. It receives
+    /// them in rank order.
     void onMeeting(Consumer<List<Partition>> introduction);
 
-    /// Has this done when the run begins.
+    /// Registers a callback for the start of the run.
     void onStart(Runnable start);
 
-    /// Has this done when the run begins for a partition, for each in order of rank: after all that
-    /// is done [at the start][#onStart]. It is given in how many nanoseconds the partition begins
-    /// to work.
+    /// Registers a callback that runs for each shard in rank order, after all
+    /// [start callbacks][#onStart]. It receives the delay until the shard starts, in nanoseconds.
     void onStartOfEach(ObjLongConsumer<PartitionId> start);
 
-    /// Something of which the system has one, made when it is first asked for.
+    /// Returns the system-wide instance of a type, creating it on first use.
     <S> S shared(Class<S> kind, Supplier<S> make);
 
-    /// What makes a partition healthy again that was taken to be suspect or failed.
+    /// The rules that return a suspected or failed shard to the healthy state.
     Healing healing();
 
-    /// Which nodes and partitions are of use, in truth.
+    /// The ground truth of which nodes and shards are usable.
     Truth truth();
 
-    /// The controller that is in charge.
+    /// The active controller.
     Coordinator coordinator();
 
-    /// Takes an actor in on its node.
+    /// Places an actor on its node.
     ///
     /// @return the actor
     <A extends Actor> A house(A actor);
 
-    /// Takes an actor of your own in, which others find by this name.
+    /// Adds a custom actor, which others can address by this name.
     Guest settle(String name, OwnActor actor);
 
-    /// Makes a controller that judges by the rules of the protocol. It has no mandate, and is not
-    /// [added][#add] yet.
+    /// Creates a controller that follows the protocol's rules. It has no leadership term, and is
+    /// not [added][#add] yet.
     Coordinator controller(String name, NodeId node);
 
-    /// Adds a controller beside the coordinator of the scenario. If there is a detector, the
-    /// controller gets one of its own.
+    /// Adds a controller besides the scenario's coordinator. If the protocol has a failure
+    /// detector, the controller gets its own.
     void add(Coordinator controller);
 
-    /// Makes a controller on the node of a member that is about to lead, and puts it in charge. It
-    /// has still to [take over][Coordinator#takeOver].
+    /// Creates a controller on the node of a member that is about to lead, and makes it the active
+    /// one. It must still [take over][Coordinator#takeOver].
     Coordinator putInCharge(NodeId member);
 
     Node node(NodeId id);
 
-    /// The nodes that host partitions, in order.
+    /// The nodes that host shards, in order.
     List<Node> members();
 
-    /// The node of each partition, in order of rank.
+    /// The node of each shard, in rank order.
     List<Node> hosts();
 
-    /// The partitions in order of rank; none while parts are installed.
+    /// The shards in rank order; empty while parts are being installed.
     List<Partition> partitions();
 }

@@ -5,7 +5,8 @@ import io.faultline.kernel.SimTime;
 import java.time.Duration;
 import java.util.List;
 
-/// What constructors demand of settings.
+/// Precondition checks for the constructors of scenario settings. Each throws an
+/// `IllegalArgumentException` that names the setting.
 public final class Require {
 
     private Require() {}
@@ -30,7 +31,9 @@ public final class Require {
         }
     }
 
-    /// @param whose name of the kind of thing that needs them
+    /// Requires a non-empty list.
+    ///
+    /// @param whose the name of the setting or kind that needs the elements
     public static void some(String whose, String what, List<?> things) {
         if (things.isEmpty()) {
             throw new IllegalArgumentException(whose + " must list one or more " + what);

@@ -5,8 +5,8 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
-/// A regular expression between slashes, as in `/lost \d+ writes/`: any text is meant in which
-/// something matches it.
+/// A regular expression literal in a scenario, written between slashes as in `/lost \d+ writes/`.
+/// It matches any text that contains a match.
 public final class Sought {
 
     private static final String SLASH = "/";
@@ -17,9 +17,9 @@ public final class Sought {
         this.expression = expression;
     }
 
-    /// The expression in a text, if it is one.
+    /// Parses a text; empty if it is not enclosed in slashes.
     ///
-    /// @throws IllegalArgumentException if it is wrong
+    /// @throws IllegalArgumentException if the expression is invalid
     public static Optional<Sought> in(String text) {
         if (text.length() <= 2 || !text.startsWith(SLASH) || !text.endsWith(SLASH)) {
             return Optional.empty();
@@ -34,9 +34,9 @@ public final class Sought {
         }
     }
 
-    /// Tells which texts are meant: those in which an expression finds something, or the same text.
+    /// Returns a predicate that matches by regular expression if `wanted` is one, else by equality.
     ///
-    /// @throws IllegalArgumentException if the expression is wrong
+    /// @throws IllegalArgumentException if the expression is invalid
     public static Predicate<String> meant(String wanted) {
         return in(wanted).<Predicate<String>>map(it -> it::matches).orElse(wanted::equals);
     }

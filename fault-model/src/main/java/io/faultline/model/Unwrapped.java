@@ -6,8 +6,8 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/// Marks a component that is a record of settings which several kinds share. In a scenario file,
-/// these settings stand beside the others of the kind.
+/// Marks a component of a settings record whose own settings are flattened into the parent's YAML
+/// mapping, like Jackson's `@JsonUnwrapped`. It lets several kinds share a group of settings.
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)

@@ -4,18 +4,18 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// What an actor knows of has happened: how many events of each actor. Of two clocks one comes
-/// before the other exactly if the event of the one can have had a part in that of the other
-/// (Fidge, *Timestamps in message-passing systems that preserve the partial ordering*, ACSC 1988;
-/// Mattern, *Virtual time and global states of distributed systems*, 1989).
+/// An immutable vector clock: the number of known events of each actor. One clock precedes another
+/// exactly if its event happened before the other's (Fidge, *Timestamps in message-passing systems
+/// that preserve the partial ordering*, ACSC 1988; Mattern, *Virtual time and global states of
+/// distributed systems*, 1989).
 ///
-/// An actor takes the [next][#next] one for each of its events, sends it with its messages, and
-/// [joins][#join] those that arrive.
+/// An actor takes the [next][#next] clock for each of its events, sends it with its messages, and
+/// [joins][#join] the clocks that it receives.
 ///
-/// @param counts the actors of which something is known, each with the number of its events
+/// @param counts the event count of each actor with at least one known event
 public record VectorClock(SortedMap<String, Long> counts) {
 
-    /// Nothing has happened.
+    /// The clock before any event.
     public static final VectorClock ZERO = new VectorClock(new TreeMap<>());
 
     public VectorClock {
@@ -32,19 +32,19 @@ public record VectorClock(SortedMap<String, Long> counts) {
         return new VectorClock(next);
     }
 
-    /// Knows what either knows.
+    /// Returns the element-wise maximum of two clocks.
     public VectorClock join(VectorClock other) {
         var all = new TreeMap<>(counts);
         other.counts.forEach((actor, count) -> all.merge(actor, count, Math::max));
         return new VectorClock(all);
     }
 
-    /// Whether what it stands for happened before the other.
+    /// Whether this clock's event happened before the other's.
     public boolean isBefore(VectorClock other) {
         return !equals(other) && other.knows(this);
     }
 
-    /// Whether neither can have had a part in the other.
+    /// Whether neither event happened before the other.
     public boolean isConcurrentWith(VectorClock other) {
         return !knows(other) && !other.knows(this);
     }

@@ -6,18 +6,21 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Supplier;
 
-/// A program that runs in virtual time as if it had a JVM of its own.
+/// The simulator's handle on one Java program, which runs in virtual time as if it had its own JVM.
+///
+/// The simulator uses it to start, terminate and kill the process, and to inspect its threads. The
+/// patched JDK implements it, and calls back through [Platform].
 public interface GuestJvm {
 
     /// The system property that is set in a JVM that was started for a debugger.
     String DEBUG_PROPERTY = "faultline.debug";
 
-    /// Starts a program; to be called in an event of a run.
+    /// Starts a program. Must be called from a simulation event.
     ///
-    /// @param loader of the classes of the program, which no other live process has: so its static
-    ///   fields are its own
-    /// @param main what its first thread does
-    /// @throws IllegalStateException if this JVM was not started for that
+    /// @param loader the program's class loader, which no other live process may use, so that its
+    ///   static fields are private
+    /// @param main the task of the main thread
+    /// @throws IllegalStateException if this JVM does not run the patched JDK
     static GuestJvm start(Platform platform, ClassLoader loader, Runnable main) {
         try {
             return (GuestJvm)
@@ -33,12 +36,12 @@ public interface GuestJvm {
         }
     }
 
-    /// That of the calling thread; null if it belongs to no program.
+    /// Returns the program of the calling thread; null if there is none.
     static GuestJvm here() {
         return Current.jvm.get();
     }
 
-    /// Ends all that there are, and frees their memory. To be called when their run is over.
+    /// Ends all programs and frees their memory. Must be called at the end of a run.
     static void endAll() {
         Current.end.run();
         Current.isFrozen = false;
@@ -63,42 +66,42 @@ public interface GuestJvm {
     /// The memory that a program keeps from being collected.
     record Retained(String host, long bytes) {}
 
-    /// Finds the program that holds the most memory, by destroying one after the other and
+    /// Finds the program that retains the most memory, by destroying one after the other and
     /// collecting garbage. No program can run in this JVM afterwards.
     ///
-    /// @return nothing if none holds a tenth of the heap
+    /// @return empty if none holds a tenth of the heap
     static Optional<Retained> dissect() {
         return Current.dissect.get();
     }
 
-    /// The machine on which it runs.
+    /// The simulated host.
     Platform platform();
 
-    /// Has something done by the thread that runs the simulation, in the place of the calling
-    /// thread of the program: the simulation knows its own thread only.
+    /// Runs a task as the simulator's thread instead of the calling program thread, because the
+    /// simulator accepts calls only from its own thread.
     <T> T outside(Supplier<T> task);
 
-    /// Something that one program hands over to another, or to an observer: the same if all of its
-    /// classes are common, or else a copy made of the classes of the other side.
+    /// Prepares an object for another program or an observer. Returns the object itself if all its
+    /// classes are shared, otherwise a deep copy made of the receiver's classes.
     ///
-    /// @param loader of the classes of the other side
-    /// @throws IllegalArgumentException if it cannot be copied
+    /// @param loader the receiver's class loader
+    /// @throws IllegalArgumentException if the object cannot be copied
     Object copy(Object what, ClassLoader loader);
 
-    /// Asks it to end, as the operating system does with `SIGTERM`: its shutdown hooks run first.
-    /// To be called in an event of the run.
+    /// Sends `SIGTERM`: the program runs its shutdown hooks and exits. Must be called from a
+    /// simulation event.
     void terminate();
 
-    /// Ends it at once: none of its threads ever runs again.
+    /// Sends `SIGKILL`: none of the program's threads ever runs again.
     void kill();
 
-    /// Ends it, and returns its [guarded classes][ClassReuse] to their uninitialised state.
+    /// Ends the program, and resets its [guarded classes][ClassReuse] to the uninitialised state.
     ///
     /// @return whether another process can use its loader
     boolean resetLoader();
 
-    /// Its threads that have not got on since this was last asked, by name, with what they wait for
-    /// or do, for people. To be called in an event of the run.
+    /// Returns the threads that have made no progress since the last call, by name, each with a
+    /// human-readable description. Must be called from a simulation event.
     SortedMap<String, String> stuckThreads();
 
     /// Threads that wait for each other's locks.
@@ -110,9 +113,9 @@ public interface GuestJvm {
     /// The lock cycles that have formed since the last call.
     List<Deadlock> newDeadlocks();
 
-    /// Where it waits, if none of its threads can ever run again.
+    /// Describes where the program waits, if none of its threads can ever run again.
     Optional<String> hang();
 
-    /// Whether it has ended or was killed.
+    /// Whether the program has exited or was killed.
     boolean isOver();
 }

@@ -3,8 +3,8 @@ package io.faultline.jdk;
 import java.util.List;
 import java.util.Optional;
 
-/// What the `java` command gave one process, and the commands that its host has. Its methods are
-/// called on the threads of that process.
+/// The launch configuration of one simulated Java process: JVM options, module access, agents, and
+/// the mock commands that it can run. The patched JDK calls it on the threads of that process.
 public interface Launch {
 
     /// A package of the JDK that the process may use although it is not exported.

@@ -2,15 +2,16 @@ package io.faultline.jdk;
 
 import java.util.List;
 
-/// Knows which native code a program may use, and is told which it does use.
+/// The native code policy of a simulated program: it lists the JNI libraries that the program may
+/// load, and records the libraries and C functions that it uses.
 public interface NativeCode {
 
-    /// The JNI libraries that it may load besides the built-in ones, as parts of their file names.
+    /// The allowed JNI libraries besides the built-in ones, as substrings of their file names.
     List<String> libraries();
 
-    /// It has loaded a JNI library, which runs as real code.
+    /// Records that the program has loaded a JNI library, which runs as real code.
     void loaded(String library);
 
-    /// It calls a simulated C function for the first time since it started.
+    /// Records the first call of a simulated C function since the process started.
     void simulated(String function);
 }

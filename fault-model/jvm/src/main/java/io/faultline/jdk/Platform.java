@@ -2,95 +2,95 @@ package io.faultline.jdk;
 
 import java.util.Map;
 
-/// What a machine is to a [GuestJvm] that runs on it in virtual time: a processor, a clock, chance.
+/// The services that a simulated host provides to a [GuestJvm]: clocks, randomness, thread
+/// scheduling, network, files and output. It is the patched JDK's interface to the simulator.
 ///
-/// The JDK calls it on the thread of the run, in an event of the run, and the thread of the program
-/// stands still meanwhile. So nothing here may wait.
+/// The JDK calls it on the simulator's thread, inside a simulation event, while the program's
+/// thread is stopped. So its methods must not block.
 public interface Platform {
 
-    /// What clocks show when a run begins, the first day of 2026, in nanoseconds since 1970.
+    /// The default wall-clock time at the start of a run, 2026-01-01, in nanoseconds since 1970.
     long BEGINNING = 1_767_225_600_000_000_000L;
 
     /// The environment variable that names the file to which the Antithesis SDK writes.
     String SDK_VARIABLE = "ANTITHESIS_SDK_LOCAL_OUTPUT";
 
-    /// The device to which it writes unless that variable is set.
+    /// The device to which the Antithesis SDK writes unless that variable is set.
     String SDK_DEVICE = "/dev/antithesis";
 
-    /// What the clock has counted, in nanoseconds: it never goes back. The origin differs between
-    /// hosts and between boots.
+    /// Reads the monotonic clock, in nanoseconds. The origin differs between hosts and boots.
     long nanoTime();
 
-    /// What the clock shows, in nanoseconds since 1970.
+    /// Reads the wall clock, in nanoseconds since 1970.
     long epochNanos();
 
-    /// 64 bits of chance, which the seed of the run decides.
+    /// Returns 64 random bits, determined by the seed of the run.
     long chance();
 
-    /// The running thread has kept the processor busy for so long.
+    /// Charges the running thread CPU time.
     void work(long nanos);
 
-    /// A thread could run: has it run now or a little later, as the seed decides.
+    /// Schedules a runnable thread, now or after a short seeded delay.
     void ready(Step step);
 
-    /// What a thread does until it waits next.
+    /// The execution of a thread until it next blocks or yields.
     interface Step {
 
         void run();
 
-        /// Why it will not end, for people: asked by another thread every two seconds, in real
-        /// time. Null if it may.
+        /// Explains why the step will not finish; null if it still may. A watchdog thread calls
+        /// this every two seconds of real time.
         String obstacle();
     }
 
-    /// How many steps of its code a thread makes until the seed interrupts it, so that others run
-    /// in between; less than none if it never does.
+    /// Samples the number of preemption points until the next preemption; negative if preemption is
+    /// off.
     int stepsUntilInterruption();
 
-    /// The running thread is about to wait where the JDK cannot take it off its thread of the
-    /// operating system, since a class is being initialised or native code has called it.
+    /// Begins a wait of the running thread while it is pinned to its carrier, as it is in a static
+    /// initialiser or under a native frame.
     Stay stay();
 
-    /// A wait that keeps a thread of the operating system.
+    /// A wait that blocks an OS thread.
     interface Stay {
 
-        /// Waits, while others run.
+        /// Blocks the caller while the simulation continues.
         void await();
 
-        /// Has it go on.
+        /// Resumes the waiting thread.
         void end();
     }
 
-    /// Has a thread run when the clock has counted so much more.
+    /// Schedules a step after a delay on the host's monotonic clock.
     ///
-    /// @return calls it off
+    /// @return an action that cancels it
     Runnable after(long nanos, Step step);
 
-    /// The name of the machine, by which others find it.
+    /// The host name, which other hosts can resolve.
     String hostName();
 
     /// The system properties that the program was given, or that differ from those of the JVM.
     Map<String, String> properties();
 
-    /// Its environment variables.
+    /// The program's environment variables.
     Map<String, String> environment();
 
-    /// The native code that it may use.
+    /// The native code that the program may use.
     NativeCode nativeCode();
 
-    /// Its network.
+    /// The host's network stack.
     Sockets sockets();
 
     /// The text of the program's own `/etc/hosts`; empty if it has none.
     String hostsFile();
 
-    /// Its files; null if it sees those of the real machine.
+    /// The host's file system; null if the program sees the real machine's files.
     Folder folder();
 
-    /// The disk on which these are; null if there are none.
+    /// The disk that holds those files; null if there is none.
     Disk disk();
 
-    /// The program has written to its standard output, or to that for errors.
+    /// The program has written to its standard output or standard error.
     void print(byte[] text, boolean isError);
 
     /// The program has written to the output of the Antithesis SDK.
@@ -102,12 +102,12 @@ public interface Platform {
     /// @param stack its stack trace, with those of its causes
     void failed(String thread, String exception, String stack, boolean isAssertion);
 
-    /// A wait has returned without a reason, for the first time at this line of the program.
+    /// A wait has returned spuriously, for the first time at this line of the program.
     void wokeSpuriously(String thread, String location);
 
-    /// The program does what cannot be done in virtual time: ends the run.
+    /// Aborts the run, because the program attempts something that cannot be simulated.
     ///
-    /// @param why for people
+    /// @param why a human-readable reason
     void refuse(String why);
 
     /// The program has shown that it needs a feature that was refused with an exception.
@@ -119,6 +119,6 @@ public interface Platform {
     /// Code of the JDK or of Faultline has failed to link: ends the run with an internal error.
     void breakDown(LinkageError error);
 
-    /// The last thread is over that is no daemon, or the program has said that it ends.
+    /// The program has exited, explicitly or because its last non-daemon thread ended.
     void ended(int status);
 }

@@ -1,59 +1,59 @@
 package io.faultline.jdk;
 
-/// The system calls on one socket, none of which waits. A call that fails returns a number of
-/// [Errno] with a minus before it.
+/// The non-blocking system calls that simulated TCP and UDP sockets share. A call that fails
+/// returns a negated [Errno].
 public interface SocketCalls {
 
-    /// What `poll` says: there is something to read, or nothing will ever come.
+    /// `POLLIN`: there is data to read, or the stream has ended.
     int IN = 1;
 
-    /// There is room to write, or writing fails at once.
+    /// `POLLOUT`: there is room to write, or a write would fail at once.
     int OUT = 4;
 
-    /// Something has gone wrong.
+    /// `POLLERR`: an error is pending.
     int ERROR = 8;
 
-    /// Nothing more will come, and nothing can be sent.
+    /// `POLLHUP`: both directions are closed.
     int HANGUP = 16;
 
-    /// What can be done without waiting: a sum of [#IN], [#OUT], [#ERROR] and [#HANGUP].
+    /// Returns the ready events: a bit mask of [#IN], [#OUT], [#ERROR] and [#HANGUP].
     int ready();
 
-    /// Calls a listener whenever [#ready] may be different.
+    /// Registers a listener that is called whenever [#ready] may have changed.
     void watch(Runnable changed);
 
-    /// Gives it an address of the machine.
+    /// Binds the socket to a local address.
     ///
-    /// @param host [Address#ANY] for all that it has
-    /// @param port 0 for one that is free
+    /// @param host [Address#ANY] for all of the host's addresses
+    /// @param port 0 for an ephemeral port
     /// @return 0
     int bind(int host, int port);
 
-    /// Connects it with another, or begins to.
+    /// Connects the socket, or starts to.
     ///
-    /// @return 0, or [Errno#EINPROGRESS], negative
+    /// @return 0, or a negated [Errno#EINPROGRESS]
     int connect(int host, int port);
 
-    /// Where it is; port 0 if it has none yet.
+    /// The local address; its port is 0 until the socket is bound.
     Address local();
 
-    /// Where the other end is; null if there is none.
+    /// The peer's address; null if the socket is not connected.
     Address remote();
 
-    /// Reads what has come.
+    /// Reads received data.
     ///
-    /// @return how many bytes that is; 0 from a connection of which nothing more will come
+    /// @return the number of bytes; 0 at the end of a stream
     int read(byte[] to, int offset, int length);
 
-    /// Writes as much as there is room for.
+    /// Writes as much as the send buffer accepts.
     ///
-    /// @return how many bytes that is
+    /// @return the number of bytes
     int write(byte[] from, int offset, int length);
 
     /// How many bytes can be read.
     int available();
 
-    /// What an option is set to, by the numbers that Linux has for it.
+    /// Reads a socket option, identified by its Linux level and number.
     int option(int level, int option);
 
     /// Sets an option.
@@ -61,6 +61,6 @@ public interface SocketCalls {
     /// @return 0
     int setOption(int level, int option, int value);
 
-    /// The program needs it no longer.
+    /// Closes the socket.
     void close();
 }

@@ -1,21 +1,22 @@
 package io.faultline.jdk;
 
-/// The network of a machine, as its operating system offers it to programs.
+/// The network stack of a simulated host, as programs see it: it creates TCP and UDP sockets and
+/// resolves host names.
 public interface Sockets {
 
-    /// No machine has the name.
+    /// The result of [#lookup] for an unknown name.
     int UNKNOWN = 0;
 
     /// The TCP port that `InetAddress.isReachable` probes when it has no privilege to use ICMP.
     int ECHO_PORT = 7;
 
-    /// A new socket of TCP.
+    /// Creates a TCP socket.
     TcpCalls tcp();
 
-    /// A new socket of UDP.
+    /// Creates a UDP socket.
     UdpCalls udp();
 
-    /// The address by which others reach the machine.
+    /// The host's IPv4 address.
     int address();
 
     /// The address of a name, or [#UNKNOWN].

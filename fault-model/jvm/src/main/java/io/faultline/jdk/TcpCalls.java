@@ -1,20 +1,21 @@
 package io.faultline.jdk;
 
-/// The system calls on a socket of TCP.
+/// The non-blocking system calls specific to a simulated TCP socket, such as `listen`, `accept` and
+/// `shutdown`.
 public interface TcpCalls extends SocketCalls {
 
-    /// Has it wait for connections.
+    /// Starts listening for connections.
     ///
-    /// @param backlog how many may wait until they are accepted
+    /// @param backlog how many connections may wait to be accepted
     /// @return 0
     int listen(int backlog);
 
-    /// The connection that has waited longest; null if there is none.
+    /// Accepts the oldest pending connection; null if there is none.
     TcpCalls accept();
 
-    /// How connecting went.
+    /// Returns the result of a non-blocking connect.
     ///
-    /// @return 0 if it is connected, and [Errno#EAGAIN], negative, if that is not known yet
+    /// @return 0 if connected; a negated [Errno#EAGAIN] while in progress
     int connected();
 
     /// Ends one or both directions.

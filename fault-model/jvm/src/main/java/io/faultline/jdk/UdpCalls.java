@@ -1,22 +1,22 @@
 package io.faultline.jdk;
 
-/// The system calls on a socket of UDP, which reads and writes whole datagrams: what there is no
-/// room for is cut off.
+/// The non-blocking system calls specific to a simulated UDP socket. Reads and writes transfer
+/// whole datagrams, and a read truncates one that does not fit into the buffer.
 public interface UdpCalls extends SocketCalls {
 
-    /// Sends a datagram somewhere.
+    /// Sends a datagram to an address.
     ///
-    /// @return how many bytes that is
+    /// @return the number of bytes
     int send(byte[] from, int offset, int length, Address to);
 
-    /// Where the datagram came from that was read last.
+    /// The source address of the last datagram read.
     Address sender();
 
-    /// Has it receive what is sent to a group of machines, or no longer.
+    /// Joins or leaves a multicast group.
     ///
-    /// @return 0, or a number of [Errno] with a minus before it
+    /// @return 0, or a negated [Errno]
     int join(int group, boolean joins);
 
-    /// Has it send anywhere and receive from everywhere again.
+    /// Removes the association with a peer.
     void disconnect();
 }

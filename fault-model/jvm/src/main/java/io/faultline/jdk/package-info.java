@@ -1,5 +1,5 @@
-/// What the JDK and Faultline say to each other where programs run in virtual time.
+/// The interfaces between the patched JDK and the simulator, for programs that run in virtual time.
 ///
-/// In a JVM that was started for that, this package is a part of `java.base`, with all that is in
-/// `src/jdk`. Its classes know nothing but the JDK.
+/// In a JVM with the patched JDK, this package is part of `java.base`, together with everything in
+/// `src/jdk`. Its classes must depend only on the JDK.
 package io.faultline.jdk;

@@ -21,12 +21,12 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// Which partitions own buckets and have replicas of them, as one controller knows and decides it.
-/// Every decision about a bucket has an epoch of its own.
+/// One controller's placement table for buckets, the units of replicated data: which shard owns
+/// each bucket, and which shards hold its replicas. Each placement change gets a new epoch.
 ///
-/// At the start partitions own buckets in blocks of their numbers. The replicas of a partition's
-/// buckets are dealt over the partitions that follow it by rank, so that those share its load if it
-/// fails. Two copies are never on one node, and as few as can be in one domain.
+/// Initially each shard owns a contiguous range of buckets. Their replicas are spread round-robin
+/// over the following shards by rank, so that those share the load if it fails. Two copies are
+/// never on one node, and as few as possible are in one failure domain.
 public final class BucketMap {
 
     private final BucketSettings settings;
@@ -41,11 +41,10 @@ public final class BucketMap {
     private final int[] loads;
     private final BitSet bare = new BitSet();
 
-    /// The buckets of a system as they are at the start.
+    /// Creates the initial placement.
     ///
-    /// @param spread over how many partitions the replicas of one partition's buckets are dealt;
-    ///   over all if left out
-    /// @param earlier a number that no epoch exceeds which was decided in an earlier term
+    /// @param spread the number of shards over which one shard's replicas are spread; default: all
+    /// @param earlier an upper bound on the epochs of earlier leadership terms
     /// @throws java.util.NoSuchElementException if the system has no buckets
     public BucketMap(Topology topology, Optional<Integer> spread, long earlier) {
         this.settings = topology.buckets().orElseThrow();
@@ -63,7 +62,7 @@ public final class BucketMap {
         topology.partitionIds().forEach(owner -> deal(owner, topology.entities()));
     }
 
-    /// Where it makes no difference, all places are one domain.
+    /// Without a placement constraint, all locations are in one failure domain.
     private String domain(Location location) {
         return settings.apart().map(location::in).orElse("");
     }
@@ -82,7 +81,7 @@ public final class BucketMap {
         }
     }
 
-    /// The buckets that a partition owns at the start.
+    /// The buckets that a shard owns initially.
     private int[] home(PartitionId partition) {
         return IntStream.range(first(partition.rank()), first(partition.rank() + 1)).toArray();
     }
@@ -91,28 +90,28 @@ public final class BucketMap {
         return (int) ((long) rank * settings.count() / partitions);
     }
 
-    // What is so.
+    // Queries.
 
     public Bucket get(int bucket) {
         return buckets.get(bucket);
     }
 
-    /// The buckets in which a partition has a part, in order of number.
+    /// The buckets in which a shard is involved, ordered by id.
     public List<Bucket> of(PartitionId partition) {
         return concerned.get(partition.rank()).stream().map(buckets::get).toList();
     }
 
-    /// The buckets that a partition owns, in order of number.
+    /// The buckets that a shard owns, ordered by id.
     public List<Bucket> ownedBy(PartitionId partition) {
         return of(partition).stream().filter(it -> it.owner().equals(partition)).toList();
     }
 
-    /// The buckets of which a partition has a replica, in order of number.
+    /// The buckets of which a shard has a replica, ordered by id.
     public List<Bucket> replicatedAt(PartitionId partition) {
         return of(partition).stream().filter(it -> it.replicas().contains(partition)).toList();
     }
 
-    /// The owners of the buckets that a partition owned at the start, but for itself.
+    /// The other shards that now own buckets which a shard owned initially.
     public SortedSet<PartitionId> heirsOf(PartitionId partition) {
         var heirs = new TreeSet<PartitionId>();
         for (int bucket : home(partition)) {
@@ -122,30 +121,30 @@ public final class BucketMap {
         return heirs;
     }
 
-    /// How many replicas a bucket should have beside those that it has.
+    /// The number of replicas that a bucket lacks.
     public int missing(int bucket) {
         return settings.replicas() - get(bucket).replicas().size();
     }
 
-    /// Whether the owner of a bucket has lost what it stored of it.
+    /// Whether the owner of a bucket has lost its data.
     public boolean isBare(int bucket) {
         return bare.get(bucket);
     }
 
-    // What would be good.
+    // Placement proposals.
 
-    /// The partition that takes a bucket over if its owner fails: of those that have a replica, the
-    /// one that owns least.
+    /// Chooses the shard that takes over a bucket if its owner fails: the least loaded healthy
+    /// replica.
     public Optional<PartitionId> heir(int bucket, Predicate<PartitionId> healthy) {
         return get(bucket).replicas().stream()
                 .filter(healthy)
                 .min(Comparator.comparingInt(replica -> loads[replica.rank()]));
     }
 
-    /// Where another replica of a bucket goes.
+    /// Chooses the shard for another replica of a bucket.
     ///
-    /// @param more the partitions that are about to get one
-    /// @param healthy which partitions can take one
+    /// @param more the shards that are about to get one
+    /// @param healthy which shards can take one
     public Optional<PartitionId> site(
             Bucket bucket, Collection<PartitionId> more, Predicate<PartitionId> healthy) {
         var copies = new ArrayList<>(bucket.replicas());
@@ -183,10 +182,10 @@ public final class BucketMap {
         return copies.stream().anyMatch(copy -> nodes[copy.rank()] == nodes[site.rank()]);
     }
 
-    /// What others should give to a partition, so that it owns about as much as they do. It gets
-    /// back what was its own before anything else.
+    /// Chooses the buckets to move to a shard so that its load is about that of the others. Each
+    /// donor first returns the buckets that the shard owned initially.
     ///
-    /// @param free which buckets can be given
+    /// @param free which buckets may be moved
     public List<Bucket> fill(
             PartitionId to, Collection<PartitionId> others, Predicate<Bucket> free) {
         var givers =
@@ -213,7 +212,7 @@ public final class BucketMap {
         return given;
     }
 
-    /// A partition that has buckets to give.
+    /// A shard that donates buckets.
     private final class Giver {
         final PartitionId partition;
         int load;
@@ -239,10 +238,10 @@ public final class BucketMap {
         return bucket.id() >= first(partition.rank()) && bucket.id() < first(partition.rank() + 1);
     }
 
-    /// The buckets that make up so many entities, or one larger bucket if the giver still has as
-    /// much as the other afterwards.
+    /// Chooses buckets with up to this many entities in total to move between two shards, or one
+    /// larger bucket if the donor keeps at least the receiver's load.
     ///
-    /// @param free which buckets can be given
+    /// @param free which buckets may be moved
     public List<Bucket> gift(
             PartitionId from, PartitionId to, int entities, Predicate<Bucket> free) {
         var given = new ArrayList<Bucket>();
@@ -258,21 +257,21 @@ public final class BucketMap {
         return given;
     }
 
-    /// The owner of a bucket has lost what it stored of it.
+    /// Records that the owner of a bucket has lost its data.
     public void lostByOwner(int bucket) {
         bare.set(bucket);
     }
 
     // Decisions.
 
-    /// Has a partition that has a replica own a bucket, since its owner has failed.
+    /// Promotes a replica to owner, because the owner has failed.
     public Bucket promote(int bucket, PartitionId heir) {
         var known = get(bucket);
         return decide(with(known, next(known), heir, without(known.replicas(), heir)));
     }
 
-    /// Has a partition that has got a copy own a bucket as soon as its owner has handed it over.
-    /// The former owner keeps a replica, unless another one is in a better place.
+    /// Transfers a bucket to a shard that has a copy, effective once the owner has handed it over.
+    /// The former owner keeps a replica, unless another replica is better placed.
     public Bucket handOver(int bucket, PartitionId to) {
         var known = get(bucket);
         var copies = and(without(known.replicas(), to), known.owner());
@@ -294,7 +293,7 @@ public final class BucketMap {
                         Optional.of(known.owner())));
     }
 
-    /// Has a partition that has got a copy be told of all that is written.
+    /// Makes a shard that has a copy a replica, which receives all further writes.
     public Bucket addReplica(int bucket, PartitionId site) {
         var known = get(bucket);
         return decide(
@@ -305,27 +304,27 @@ public final class BucketMap {
                         and(without(known.replicas(), site), site)));
     }
 
-    /// Does without the replica of a partition.
+    /// Drops a shard's replica.
     public Bucket removeReplica(int bucket, PartitionId site) {
         var known = get(bucket);
         return decide(with(known, next(known), known.owner(), without(known.replicas(), site)));
     }
 
-    /// The owner of a bucket need not wait for its former owner any more.
+    /// Completes a handover: the new owner no longer waits for the former one.
     public Bucket settle(int bucket) {
         return decide(get(bucket).handedOver());
     }
 
     /// Adopts all decisions of the previous controller, including those that have not reached any
-    /// partition yet.
+    /// shard yet.
     public void inherit(BucketMap before) {
         before.buckets.stream().filter(it -> !it.equals(get(it.id()))).forEach(this::decide);
         bare.or(before.bare);
     }
 
-    /// Takes over what was decided about a bucket by another controller, if it is news.
+    /// Adopts another controller's decision about a bucket, if its epoch is newer.
     ///
-    /// @param bucket as a partition knows it that stores it
+    /// @param bucket as reported by a shard that stores it
     public void learn(Bucket bucket) {
         if (bucket.epoch() > get(bucket.id()).epoch()) {
             decide(bucket);
@@ -356,7 +355,7 @@ public final class BucketMap {
         bucket.parties().forEach(each -> concerned.get(each.rank()).remove(bucket.id()));
     }
 
-    /// What is pending between two owners goes on.
+    /// Keeps a pending handover unless the owner changes.
     private static Bucket with(
             Bucket bucket, long epoch, PartitionId owner, List<PartitionId> replicas) {
         return new Bucket(

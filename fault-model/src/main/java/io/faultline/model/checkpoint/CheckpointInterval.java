@@ -2,8 +2,8 @@ package io.faultline.model.checkpoint;
 
 import java.time.Duration;
 
-/// How much work between two checkpoints loses the least time, if work stands still while one is
-/// written: many cost time to write, few cost much work at a crash.
+/// Computes the optimal interval between blocking checkpoints. It balances the time spent writing
+/// checkpoints against the work lost in a crash.
 ///
 /// The formulas are those of John W. Young, "A first order approximation to the optimum checkpoint
 /// interval" (1974), and of John T. Daly, "A higher order estimate of the optimum checkpoint
@@ -12,8 +12,8 @@ public final class CheckpointInterval {
 
     private CheckpointInterval() {}
 
-    /// The first approximation, good if a checkpoint takes much less time than there is between
-    /// failures.
+    /// Young's first-order approximation, accurate if a checkpoint takes much less than the time
+    /// between failures.
     ///
     /// @param write how long it takes to write a checkpoint
     /// @param failures the mean time between failures
@@ -21,7 +21,7 @@ public final class CheckpointInterval {
         return nanos(Math.sqrt(2.0 * write.toNanos() * failures.toNanos()));
     }
 
-    /// The better approximation.
+    /// Daly's higher-order approximation.
     ///
     /// @param write how long it takes to write a checkpoint
     /// @param failures the mean time between failures

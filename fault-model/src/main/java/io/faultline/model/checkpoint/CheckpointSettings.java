@@ -13,7 +13,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Optional;
 
-/// How partitions write their state to the disks of their nodes, and read it again.
+/// The scenario settings for checkpointing: how often each shard writes its state to its node's
+/// disk, what that costs, and how the state is restored. It installs one [Checkpointer] per shard.
 public record CheckpointSettings(
         @Setting(
                         "the time between checkpoints; default: the optimal interval for `failures`"
@@ -150,15 +151,15 @@ public record CheckpointSettings(
         return duration.plusNanos(transfer(state.count(), disk, compression));
     }
 
-    /// How much has changed in a time.
+    /// Returns the number of bytes of state that change in a period.
     long changed(long nanos) {
         return changes.map(rate -> rate.perSecond().count() * (nanos / 1e9))
                 .map(bytes -> Math.min(state.count(), Math.round(bytes)))
                 .orElse(state.count());
     }
 
-    /// How long it takes to write or read data, in nanoseconds. It is compressed on the way, so the
-    /// slower of the two counts.
+    /// Returns the time to write or read data, in nanoseconds. Compression and disk I/O are
+    /// pipelined, so the slower one determines it.
     long transfer(long bytes) {
         return transfer(bytes, disk, compression);
     }
@@ -188,7 +189,7 @@ public record CheckpointSettings(
         });
     }
 
-    /// How checkpoints are compressed: less is written, but the processor has to keep up.
+    /// The compression of checkpoints, which trades disk traffic for CPU time.
     public record Compression(
             @Setting(
                             value =

@@ -24,8 +24,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// Writes the state of a partition to the disk of its node once in a while, and reads it when the
-/// node has started again: a crash takes with it what was only in memory.
+/// The actor that periodically checkpoints one shard's state to its node's disk, and restores the
+/// latest usable checkpoint after a restart. It reports the work that the crash lost.
 @Entity
 public class Checkpointer extends Actor {
 
@@ -40,7 +40,7 @@ public class Checkpointer extends Actor {
     private boolean isIntact = true;
     private long crashedAt;
 
-    // For how long the partition had worked on its state when it last got it, and when that was.
+    // The work contained in the state when it was last restored, and the time of that restore.
     private long worked;
     private long workingSince;
     private Optional<Writing> writing = Optional.empty();
@@ -62,20 +62,19 @@ public class Checkpointer extends Actor {
                         settings.retention().toNanos(), settings.keep().orElse(Integer.MAX_VALUE));
     }
 
-    /// Takes the first checkpoint, and has others follow.
+    /// Takes the first checkpoint, and schedules the next.
     public void start() {
         origin = host().clock().counted();
         workingSince = Kronos.currentTime();
         this.due();
     }
 
-    /// For how long the partition has worked on the state that it has, up to a time. What a crash
-    /// took counts no more.
+    /// Returns the working time that the shard's state contains at a time, without lost work.
     private long work(long until) {
         return worked + until - workingSince;
     }
 
-    /// It is time for a checkpoint.
+    /// Starts a checkpoint, unless the previous one is still being written.
     public void due() {
         if (!settings.blocking()) {
             long interval = settings.period().toNanos();
@@ -130,7 +129,7 @@ public class Checkpointer extends Actor {
         }
     }
 
-    /// A checkpoint has taken too long, unless it is durable.
+    /// Aborts a checkpoint at its timeout, unless it has completed.
     public void timeOver(Writing late) {
         if (!writing.equals(Optional.of(late))) {
             return;
@@ -144,7 +143,7 @@ public class Checkpointer extends Actor {
         }
     }
 
-    /// The partition does all again that it did since its last checkpoint.
+    /// Rolls the shard back to its last checkpoint.
     private void goBack() {
         givenUp = 0;
         isIntact = false;
@@ -154,7 +153,7 @@ public class Checkpointer extends Actor {
         read(chain.isEmpty() ? List.of(SCRATCH) : chain);
     }
 
-    /// The disk is done with a checkpoint. It may have been given up before.
+    /// Handles the end of a checkpoint's disk write. The checkpoint may already be aborted.
     public void written(Writing done) {
         if (!writing.equals(Optional.of(done))) {
             return;
@@ -188,7 +187,7 @@ public class Checkpointer extends Actor {
         writing = Optional.empty();
     }
 
-    /// Work goes on, and if it stood still, the next checkpoint is as much work away as ever.
+    /// Resumes work. In blocking mode, the next checkpoint is one full interval away.
     private void goOn() {
         partition.standStill(false);
         if (settings.blocking()) {
@@ -265,7 +264,7 @@ public class Checkpointer extends Actor {
         return settings.transfer(point.bytes());
     }
 
-    /// The disk has read all that a checkpoint needs.
+    /// Completes a restore once the disk has read the chain of checkpoints.
     private void read(List<Point> chain, Disk.Transfer transfer) {
         isReading = false;
         if (transfer.hasFailed()) {

@@ -20,22 +20,22 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Lets the classes that are [added][AddedClasses] to the JDK reach what is private there: members
-/// that they name become visible in their package, and classes that they extend and fields that
-/// they may write are final no more.
+/// Widens access in JDK class files so that the classes [added][AddedClasses] by Faultline can use
+/// JDK internals. Referenced private members become package-private, and extended classes and
+/// referenced instance fields lose `final`.
 ///
-/// Nothing becomes public, or a method of a program could override it by chance.
+/// Nothing becomes public, since a program's method could then override it by accident.
 final class AccessWidener {
 
     private final InstalledJdk jdk;
 
-    /// What is opened of each class: `name` and descriptor.
+    /// The members to widen in each class, as name and descriptor.
     private final Map<String, Set<String>> members = new HashMap<>();
 
     private final Set<String> extended = new HashSet<>();
     private final Set<String> missing = new TreeSet<>();
 
-    /// Fields that classes of the JDK get, since ours keep something in them: their names begin so.
+    /// The name prefix of the fields that are added to JDK classes to hold Faultline's state.
     private static final String NEW_FIELD = "faultline";
 
     private final Map<String, Map<String, FieldRefEntry>> fields = new HashMap<>();
@@ -88,7 +88,7 @@ final class AccessWidener {
         }
     }
 
-    /// Whether it may have the method from an interface.
+    /// Whether the class may inherit the method from an interface.
     private static boolean isAbstract(ClassModel type) {
         return !type.interfaces().isEmpty();
     }
@@ -114,7 +114,7 @@ final class AccessWidener {
                 && method.methodType().equalsString(member.type().stringValue());
     }
 
-    /// What the added classes need and this JDK does not have.
+    /// The members that the added classes need and this JDK lacks.
     Set<String> missing() {
         return missing;
     }
@@ -124,7 +124,7 @@ final class AccessWidener {
         return members.keySet();
     }
 
-    /// A class of the JDK, with what the added classes need.
+    /// Returns a JDK class with the needed members widened and the new fields added.
     ClassModel open(ClassModel type) {
         var name = type.thisClass().asInternalName();
         var more =
@@ -143,7 +143,7 @@ final class AccessWidener {
         return ClassFile.of().parse(ClassFile.of().transformClass(type, opening.andThen(more)));
     }
 
-    /// @param needed what is opened of the class
+    /// @param needed the members of the class to widen
     private static void open(
             ClassBuilder to, ClassElement element, boolean isExtended, Set<String> needed) {
         switch (element) {
@@ -183,7 +183,7 @@ final class AccessWidener {
         return flags.has(AccessFlag.STATIC) ? visible : visible & ~ClassFile.ACC_FINAL;
     }
 
-    /// For the whole package, unless it is public.
+    /// Removes `private`, which leaves package access.
     private static int visible(int flags) {
         return (flags & ClassFile.ACC_PUBLIC) != 0 ? flags : flags & ~ClassFile.ACC_PRIVATE;
     }

@@ -6,15 +6,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The class files that are added to `java.base`: those of `src/jdk`, and the package by which they
-/// speak with the rest of Faultline. The build puts them all into one folder.
+/// Loads the class files that Faultline adds to `java.base` when it patches the JDK: those compiled
+/// from `src/jdk`, and the package `io.faultline.jdk`. The build stores them as resources.
 public final class AddedClasses {
 
     private static final String FOLDER = "java.base/";
 
     private AddedClasses() {}
 
-    /// All of them by internal name.
+    /// Returns all class files by internal name.
     public static Map<String, byte[]> classes() {
         var classes = new TreeMap<String, byte[]>();
         new String(read("classes"), StandardCharsets.UTF_8)

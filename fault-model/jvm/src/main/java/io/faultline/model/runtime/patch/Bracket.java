@@ -8,7 +8,8 @@ import java.lang.classfile.TypeKind;
 import java.lang.classfile.instruction.ReturnInstruction;
 import java.util.function.Consumer;
 
-/// Wraps the code of a method in `value = enter(); try { … } finally { exit(value); }`.
+/// A bytecode transform that wraps the body of a method in entry and exit hooks:
+/// `value = enter(); try { … } finally { exit(value); }`.
 final class Bracket implements CodeTransform {
 
     private final TypeKind kind;

@@ -39,7 +39,11 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 
-/// Has classes call and make what [Replacements] say, in the place of what they name.
+/// Rewrites the bytecode of JDK and application classes to use Faultline's [Replacements] instead
+/// of the original JDK methods, constructors and static fields.
+///
+/// It also guards calls of unknown native methods, and adds time slice checks and preemption points
+/// to application code.
 public final class CallRedirector {
 
     private static final String CONSTRUCTOR = "<init>";
@@ -49,8 +53,7 @@ public final class CallRedirector {
     private static final Pattern HASHED_BY_VALUE =
             Pattern.compile("Ljava/(lang/String|util/(List|Set|Map|Map\\$Entry));");
 
-    /// The JVM does not verify the classes of its JDK, and is told not to verify those of programs:
-    /// only that takes stack maps.
+    /// Drops stack maps: only the verifier needs them, and it is off for the JDK and for programs.
     private static final ClassFile CLASSES =
             ClassFile.of(
                     ClassFile.StackMapsOption.DROP_STACK_MAPS,
@@ -80,9 +83,9 @@ public final class CallRedirector {
     private final BiPredicate<CodeBuilder, InvokeInstruction> more;
     private final Set<Replacement> used = new HashSet<>();
 
-    /// @param natives knows what native methods may do
-    /// @param isInterruptible whether threads of programs can be interrupted between any two steps
-    /// @param more calls something else than what a class names, if it returns true
+    /// @param natives classifies the JDK's native methods
+    /// @param isInterruptible whether to insert preemption points into application code
+    /// @param more an additional rewrite of calls, which returns true if it has handled one
     public CallRedirector(
             Replacements replacements,
             NativeMethods natives,
@@ -94,14 +97,14 @@ public final class CallRedirector {
         this.more = more;
     }
 
-    /// The replacements that there was a use for.
+    /// The replacements that have been applied at least once.
     Set<Replacement> used() {
         return used;
     }
 
-    /// The changed class; empty if nothing in it is replaced.
+    /// Returns the rewritten class; empty if nothing in it is replaced.
     ///
-    /// @param caller its full name, or [Replacements#PROGRAMS]
+    /// @param caller the full name of the class, or [Replacements#PROGRAMS]
     public Optional<byte[]> apply(ClassModel type, String caller) {
         boolean isProgram = caller.equals(Replacements.PROGRAMS);
         if (!isProgram
@@ -128,7 +131,7 @@ public final class CallRedirector {
         return isProgram || change.isAny ? Optional.of(changed) : Optional.empty();
     }
 
-    /// Whether it names anything that is replaced somewhere.
+    /// Whether the constant pool refers to anything that has a replacement.
     private boolean isConcerned(ClassModel type) {
         for (var entry : type.constantPool()) {
             if (entry instanceof MemberRefEntry member
@@ -150,7 +153,7 @@ public final class CallRedirector {
         return false;
     }
 
-    /// What is done with one class.
+    /// The rewriting of one class.
     private final class Change {
         private final String caller;
         private boolean isAny;
@@ -179,7 +182,7 @@ public final class CallRedirector {
             if (!InitialiserHooks.is(method)) {
                 return calls.andThen(this::replaceOwnField);
             }
-            // What a class of the JDK does when it is initialised is for the whole JVM.
+            // A JDK initialiser sets the JVM's own fields, so those accesses are not redirected.
             isAny |= InitialiserHooks.isBusy(method);
             return InitialiserHooks.isBusy(method)
                     ? calls.andThen(InitialiserHooks.bracket(method))
@@ -196,7 +199,7 @@ public final class CallRedirector {
             return replacement;
         }
 
-        /// Reads and writes fields of which each program has its own.
+        /// Redirects accesses to the static fields of which each program has a private copy.
         private void replaceOwnField(CodeBuilder to, CodeElement element) {
             if (element instanceof FieldInstruction access
                     && (access.opcode() == Opcode.GETSTATIC || access.opcode() == Opcode.PUTSTATIC)
@@ -208,7 +211,7 @@ public final class CallRedirector {
             }
         }
 
-        /// Has each loop of a method come by [io.faultline.jdk.TimeSlice] whenever it begins anew.
+        /// Inserts a call of [io.faultline.jdk.TimeSlice] before each backward branch.
         private CodeTransform loops() {
             var passed = new HashSet<Label>();
             return (to, element) -> {
@@ -371,7 +374,7 @@ public final class CallRedirector {
             return call(to, call, owner, name, type);
         }
 
-        /// Does without a call for which all is on the stack.
+        /// Replaces a call with its zero result, after popping the arguments.
         private static void returnZero(CodeBuilder to, InvokeInstruction call) {
             for (var argument : call.typeSymbol().parameterList().reversed()) {
                 if (TypeKind.from(argument).slotSize() == 2) {
@@ -392,7 +395,7 @@ public final class CallRedirector {
             }
         }
 
-        /// @param original what is done otherwise
+        /// @param original the instruction to keep for threads outside programs
         private boolean call(
                 CodeBuilder to,
                 CodeElement original,
@@ -427,7 +430,7 @@ public final class CallRedirector {
                             .map(this::use);
         }
 
-        /// What stands in the code as `System::nanoTime` or `Thread::new`.
+        /// Redirects method references such as `System::nanoTime` and `Thread::new`.
         private boolean replaceHandles(CodeBuilder to, InvokeDynamicInstruction made) {
             var given = made.bootstrapArgs();
             var replaced = given.stream().map(this::replaceHandle).toArray(ConstantDesc[]::new);

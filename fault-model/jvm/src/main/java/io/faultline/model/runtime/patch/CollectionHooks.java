@@ -13,8 +13,9 @@ import java.lang.constant.MethodTypeDesc;
 import java.lang.reflect.AccessFlag;
 import java.util.Set;
 
-/// Inserts preemption points into the JDK classes that are not thread-safe. The classes are those
-/// that `java.util.UnsynchronizedObjects` recognises.
+/// Inserts preemption points into the JDK classes that are not thread-safe, such as `HashMap`, so
+/// that the scheduler can expose races on them. `java.util.UnsynchronizedObjects` recognises the
+/// same classes at run time.
 ///
 /// Every run executes these points, so collections have them only before writes. That suffices for
 /// a lost update, and for another thread to see a half-finished change.

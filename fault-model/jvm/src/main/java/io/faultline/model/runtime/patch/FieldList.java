@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Reads a list of JDK fields from a resource.
+/// Parses a resource that lists JDK fields for the JDK patcher, such as `per-process-statics.txt`.
 ///
 /// A line holds a class name followed by field names, separated by single spaces. An indented line
 /// continues the previous class. A line that starts with `#` is a comment.

@@ -18,8 +18,8 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// Has static initialisers of the JDK say when they begin and end: see
-/// `io.faultline.jdk.Initialising`.
+/// Instruments the JDK's static initialisers with entry and exit hooks, so that they run outside
+/// the simulated program that triggers them. See `io.faultline.jdk.Initialising`.
 final class InitialiserHooks {
 
     private static final ClassDesc INITIALISING = ClassDesc.of("io.faultline.jdk.Initialising");
@@ -38,7 +38,7 @@ final class InitialiserHooks {
         return method.methodName().equalsString(ConstantDescs.CLASS_INIT_NAME);
     }
 
-    /// Whether a class does more when it is initialised than to fill objects of its own.
+    /// Whether the static initialiser of a class calls into other classes, and so needs the hooks.
     static boolean isBusy(ClassModel type) {
         return type.methods().stream().anyMatch(method -> is(method) && isBusy(method));
     }

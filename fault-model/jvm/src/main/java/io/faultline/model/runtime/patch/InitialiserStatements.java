@@ -23,8 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/// Splits a static initialiser that javac compiled into statements that can be left out
-/// independently.
+/// Splits the bytecode of a javac-compiled static initialiser into independent statements, so that
+/// [Reinitialiser] can copy only those that set per-process fields.
 ///
 /// A statement ends where the operand stack is empty, and no branch, exception handler or local
 /// variable reaches across. In doubt, neighbouring statements stay together.

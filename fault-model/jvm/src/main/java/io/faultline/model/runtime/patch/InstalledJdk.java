@@ -14,7 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The classes of the JDK that runs this, as it was installed.
+/// Reads and caches the original class files of the running JDK from its `jrt:` image, as input for
+/// the JDK patcher.
 final class InstalledJdk {
 
     static final String BASE = "java.base";
@@ -50,7 +51,7 @@ final class InstalledJdk {
     private final Map<String, ClassModel> base = new HashMap<>();
     private final Map<String, ClassModel> simulated = new HashMap<>();
 
-    /// Which one it is, for people.
+    /// The JDK's name and version, for messages.
     static String name() {
         return "JDK " + Runtime.version();
     }

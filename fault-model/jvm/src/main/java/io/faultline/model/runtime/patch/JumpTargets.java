@@ -7,10 +7,10 @@ import java.lang.classfile.instruction.BranchInstruction;
 import java.lang.classfile.instruction.LookupSwitchInstruction;
 import java.lang.classfile.instruction.TableSwitchInstruction;
 
-/// Prepares a class without stack maps for a transformation.
+/// A workaround that lets the Class-File API transform a class without stack maps.
 ///
-/// The Class-File API takes the targets of jumps from a method's stack map, which an earlier change
-/// may have dropped. Asking each jump for its target makes up for that.
+/// The API takes the targets of jumps from a method's stack map, which an earlier transformation
+/// may have dropped. Asking each jump for its target creates the missing labels.
 public final class JumpTargets {
 
     private JumpTargets() {}

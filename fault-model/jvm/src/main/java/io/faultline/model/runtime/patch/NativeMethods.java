@@ -6,14 +6,14 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// The native methods of the JDK: all that it knows of the world outside comes from them.
+/// Classifies the JDK's native methods, through which a simulated program could reach the real
+/// machine, using an allowlist.
 ///
-/// What is neither [replaced][Replacements] nor harmless is unknown, and a program that calls it is
-/// refused: it could see the real machine, or do something that is no part of the run.
+/// A method that is neither [replaced][Replacements] nor known to be harmless is *unknown*. Calling
+/// it aborts the run, except that methods that only measure the JVM or machine return 0.
 public final class NativeMethods {
 
-    /// Those that compute something, ask the JVM for what is the same in every run, or work on
-    /// files.
+    /// The methods that only compute, return the same JVM data in every run, or work on files.
     private static final Pattern HARMLESS =
             Pattern.compile(
                     String.join(
@@ -39,8 +39,8 @@ public final class NativeMethods {
                             "sun/nio/fs/(LinuxNativeDispatcher|Unix.*)\\..*",
                             ".*\\.(initIDs|initNative|init|registerNatives)"));
 
-    /// Those that measure the JVM or the machine. What they return is 0 or false in programs: a
-    /// number that changes from run to run would get into logs, and into what is decided.
+    /// The methods that measure the JVM or the machine. They return 0 or false in programs, since a
+    /// value that varies between runs would reach logs and decisions.
     private static final Pattern MEASURING =
             Pattern.compile(
                     "sun/management/.*|com/sun/management/internal/.*"
@@ -48,7 +48,7 @@ public final class NativeMethods {
 
     private final Set<String> unknown = new HashSet<>();
 
-    /// Looks for native methods in a class.
+    /// Registers the native methods of a class.
     void add(ClassModel type) {
         for (var method : type.methods()) {
             if (method.flags().has(AccessFlag.NATIVE)) {
@@ -65,7 +65,7 @@ public final class NativeMethods {
         return MEASURING.matcher(owner + "." + method).matches();
     }
 
-    /// Whether it is not known what a method does to the world outside.
+    /// Whether a method is native and not known to be harmless.
     ///
     /// @param owner an internal name
     boolean isUnknown(String owner, String method) {

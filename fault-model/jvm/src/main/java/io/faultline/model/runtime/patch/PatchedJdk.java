@@ -25,13 +25,14 @@ import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-/// What a JVM needs to run programs in virtual time: changed classes of its own JDK, and options.
+/// Builds the patched JDK in which programs run in virtual time. It rewrites the classes of the
+/// running JDK into one `--patch-module` jar per module, and supplies the JVM options to use them.
 public final class PatchedJdk {
 
     private static final List<String> OPTIONS =
             List.of(
                     "--add-exports=java.base/jdk.internal.vm=ALL-UNNAMED",
-                    // The JVM would warn once, and so in the first run alone.
+                    // The JVM would warn once, and so only in the first run.
                     "--enable-native-access=ALL-UNNAMED",
                     "--enable-preview",
                     // Finalizers would run on a thread of the JVM, at any time.
@@ -44,14 +45,15 @@ public final class PatchedJdk {
                     "-Duser.country=US",
                     "-Duser.timezone=UTC",
                     "-XX:+UnlockDiagnosticVMOptions",
-                    // What is thrown often stays what it was, and what is reachable softly stays.
+                    // Keep stack traces and soft references independent of the JIT and the GC.
                     "-XX:-OmitStackTraceInFastThrow",
                     "-XX:SoftRefLRUPolicyMSPerMB=2000000000",
                     "-XX:-BytecodeVerificationRemote");
 
     private PatchedJdk() {}
 
-    /// What the classes depend on: the JDK, and those of Faultline that make them.
+    /// Returns the cache key of the patch: a hash of the JDK version, the added classes and the
+    /// patcher's own code.
     public static String key() throws IOException {
         var digest = new CRC32C();
         var home = Path.of(System.getProperty("java.home"));
@@ -83,10 +85,10 @@ public final class PatchedJdk {
         return Runtime.version().feature() + "-" + Long.toHexString(digest.getValue());
     }
 
-    /// Makes the classes anew out of the JDK that runs this.
+    /// Builds the patch from the running JDK.
     ///
-    /// @param folder which is empty
-    /// @throws IllegalStateException if this JDK lacks something that is to be replaced
+    /// @param folder an empty output directory
+    /// @throws IllegalStateException if this JDK lacks something that must be replaced
     public static void make(Path folder) {
         var jdk = new InstalledJdk();
         var added = AddedClasses.classes();
@@ -121,7 +123,7 @@ public final class PatchedJdk {
         check(jdk, opening, replacements, redirect);
     }
 
-    /// A class with some methods, which take the place of those that it has.
+    /// Adds methods to a class, replacing any with the same signature.
     private static byte[] with(byte[] type, List<Replacement> methods) {
         ClassTransform dropping =
                 ClassTransform.dropping(element ->
@@ -168,7 +170,7 @@ public final class PatchedJdk {
         return ClassFile.of().transformClass(type, ClassBuilder::with);
     }
 
-    /// The options for a JVM that finds the classes in a folder.
+    /// Returns the options for a JVM that uses the patch in a directory.
     public static List<String> optionsFor(Path folder) {
         var patched =
                 InstalledJdk.SIMULATED.stream()
@@ -220,7 +222,7 @@ public final class PatchedJdk {
         return jdk.simulatedClasses().keySet().stream().anyMatch(it -> it.startsWith(prefix));
     }
 
-    /// Where the changed classes of a module are: the JVM opens one jar faster than many files.
+    /// The jar with a module's patched classes. The JVM opens one jar faster than many files.
     private static Path jar(Path folder, String module) {
         return folder.resolve(module + ".jar");
     }

@@ -18,7 +18,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/// Redirects accesses to the JDK's static fields of which each process has a copy.
+/// Rewrites accesses to selected static JDK fields, so that each simulated process uses its own
+/// copy.
 ///
 /// There are two kinds. A field in [#LIST] gets its first value from the JDK's static initialiser,
 /// which the process [runs again][Reinitialiser]. A field annotated with `@OwnField` gets it from

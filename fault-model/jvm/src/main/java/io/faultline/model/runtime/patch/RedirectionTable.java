@@ -19,8 +19,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Writes the members that are redirected in programs into the patched JDK, so that method handles
-/// and reflection reach the same replacements as calls do. See `java.lang.invoke.Redirections`.
+/// Generates the table of replaced JDK members inside the patched JDK, so that method handles and
+/// reflection reach the same replacements as direct calls. See `java.lang.invoke.Redirections`.
 final class RedirectionTable {
 
     static final String CLASS = "java/lang/invoke/Redirections";

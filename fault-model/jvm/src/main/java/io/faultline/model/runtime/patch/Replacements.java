@@ -31,11 +31,14 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// What is called or made in the place of what, as the classes that are [added][AddedClasses] say
-/// by `@InPlaceOf`.
+/// The JDK patcher's index of which JDK methods, fields and classes are replaced, and by what.
+///
+/// It is built from the `@InPlaceOf`, `@AddedTo` and `@OwnField` annotations in the
+/// [added classes][AddedClasses]. If several replacements apply to a caller, the one with the
+/// narrowest scope wins.
 public final class Replacements {
 
-    /// Where the caller is a class of a program.
+    /// The caller name that stands for all application classes.
     public static final String PROGRAMS = "programs";
 
     private static final String MATH = "java/lang/Math";
@@ -44,7 +47,7 @@ public final class Replacements {
     private static final String OWN_FIELD = "Lio/faultline/jdk/OwnField;";
     private static final String OWN_FIELDS = "io/faultline/jdk/OwnFields";
 
-    /// Of `Math`, what other processors compute a little differently. `StrictMath` does not.
+    /// The methods of `Math` whose results vary between processors. Programs use `StrictMath`.
     private static final Pattern INEXACT =
             Pattern.compile("a?(sin|cos|tan)h?|atan2|cbrt|exp|expm1|hypot|log|log10|log1p|pow");
 
@@ -52,20 +55,20 @@ public final class Replacements {
     private final Map<String, Set<String>> ownersByMember = new HashMap<>();
     private final Map<String, List<Replacement>> classes = new HashMap<>();
 
-    /// Methods that classes of the JDK get, by the name of the class.
+    /// The methods to add to JDK classes, by class name.
     private final Map<String, List<Replacement>> additions = new HashMap<>();
 
-    /// Static fields of which each program has its own, by their full names.
+    /// The full names of the static fields annotated with `@OwnField`.
     private final List<String> ownFields;
 
     private final PerProcessStatics statics;
 
-    /// One of them.
+    /// The replacement of one member or class.
     ///
-    /// @param what it replaces, for people
-    /// @param in the beginning of the names of the classes where it does so; empty for all
-    /// @param except where it does not do so all the same
-    /// @param forPrograms whether only threads of programs are to call it
+    /// @param what a human-readable name of the original
+    /// @param in the name prefix of the calling classes to which it applies; empty for all
+    /// @param except the calling classes to which it does not apply
+    /// @param forPrograms whether only threads of programs call it
     record Replacement(
             String what,
             String in,
@@ -90,7 +93,7 @@ public final class Replacements {
     private record Place(
             String type, String member, String in, List<String> except, boolean forPrograms) {}
 
-    /// For the classes of programs.
+    /// Creates the index for rewriting application classes.
     public Replacements(Map<String, byte[]> added) {
         this(added, field -> field.owner().asInternalName());
     }
@@ -180,7 +183,7 @@ public final class Replacements {
                 .map(Replacements::place);
     }
 
-    /// The annotations of a kind, one by one where it was repeated.
+    /// Returns the annotations of a type, unwrapping the container of repeated ones.
     private static <A extends Attribute<A>> Stream<Annotation> annotations(
             AttributedElement element,
             AttributeMapper<A> where,
@@ -231,7 +234,7 @@ public final class Replacements {
         return descriptor.substring(1, descriptor.length() - 1);
     }
 
-    /// Whether a member could be replaced somewhere: what is asked first, since it is quick.
+    /// A quick pre-check of whether a member has any replacement.
     boolean concern(String owner, String member) {
         return members.containsKey(owner + "." + member);
     }
@@ -240,11 +243,11 @@ public final class Replacements {
         return classes.containsKey(type);
     }
 
-    /// What is called instead of a member.
+    /// Returns the replacement of a member.
     ///
-    /// @param caller the full name of the class that calls it, or [#PROGRAMS]
-    /// @param type the type of a static method, of a method with its object as the first parameter,
-    ///   or of one that returns what is in a field
+    /// @param caller the full name of the calling class, or [#PROGRAMS]
+    /// @param type the type of a static method, of an instance method with the receiver as its
+    ///   first parameter, or of a getter for a field
     Optional<Replacement> of(String caller, String owner, String member, MethodTypeDesc type) {
         if (owner.equals(MATH) && INEXACT.matcher(member).matches()) {
             var strict = ClassDesc.of(StrictMath.class.getName());
@@ -322,7 +325,7 @@ public final class Replacements {
         return owners;
     }
 
-    /// The class of which an object is made instead of another.
+    /// Returns the class to instantiate or extend instead of a JDK class.
     Optional<Replacement> ofClass(String caller, String type) {
         return narrowest(classes.getOrDefault(type, List.of()).stream(), caller);
     }
@@ -332,7 +335,7 @@ public final class Replacements {
                 .max(Comparator.comparingInt(it -> it.in.length()));
     }
 
-    /// The methods that a class of the JDK gets.
+    /// Returns the methods to add to a JDK class.
     List<Replacement> addedTo(String type) {
         return additions.getOrDefault(type, List.of());
     }
@@ -341,12 +344,12 @@ public final class Replacements {
         return statics;
     }
 
-    /// The fields of which each program has its own.
+    /// The static fields annotated with `@OwnField`.
     List<String> ownFields() {
         return ownFields;
     }
 
-    /// All of them.
+    /// All replacements of members and classes.
     Stream<Replacement> all() {
         return Stream.concat(members.values().stream(), classes.values().stream())
                 .flatMap(List::stream);

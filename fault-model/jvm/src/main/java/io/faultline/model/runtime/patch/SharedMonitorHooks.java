@@ -16,11 +16,13 @@ import java.lang.constant.MethodTypeDesc;
 import java.util.List;
 import java.util.OptionalInt;
 
-/// Passes the operand of each `synchronized` block through [io.faultline.jdk.SharedMonitors].
+/// Rewrites each `synchronized` block of a program to pass its operand through
+/// [io.faultline.jdk.SharedMonitors], so that simulated processes never lock the same JVM-wide
+/// object, such as an interned string.
 ///
 /// The JIT compilers accept a method only if each `monitorexit` has the very value of its
 /// `monitorenter`. So the result replaces the local variable in which the block keeps its operand.
-/// A block whose variable has any other use stays as it is.
+/// A block whose variable has any other use is left unchanged.
 final class SharedMonitorHooks implements CodeTransform {
 
     private static final ClassDesc MONITORS = ClassDesc.of("io.faultline.jdk.SharedMonitors");

@@ -13,9 +13,9 @@ import java.lang.constant.MethodTypeDesc;
 import java.lang.reflect.AccessFlag;
 import java.util.Set;
 
-/// Brackets the methods of a program that the JVM calls on its own: static initialisers, and the
-/// methods of class loaders. A thread is pinned inside them, so the scheduler must know that it is
-/// there. See `ClassInitialisers` and `ClassLoading` in `java.lang`.
+/// Adds entry and exit hooks to the application methods that the JVM itself calls: static
+/// initialisers, and the methods of class loaders. A virtual thread is pinned inside them, which
+/// the scheduler must know. See `ClassInitialisers` and `ClassLoading` in `java.lang`.
 final class UpcallHooks {
 
     static final ClassDesc LOADING = ClassDesc.of("java.lang.ClassLoading");
