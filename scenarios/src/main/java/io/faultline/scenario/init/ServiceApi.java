@@ -12,10 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The HTTP interface of a module. Its annotations give the paths, and its OpenAPI document adds
-/// examples, constraints and the routes that have no annotations.
+/// The HTTP API of a user's module, as `init` discovers it. Controller annotations give the paths,
+/// and an OpenAPI document adds examples and constraints. If no route is annotated, all routes come
+/// from the document.
 ///
-/// @param routes with the context path
+/// @param routes the routes, with the context path prepended
 /// @param tokenHeaders as in [OpenApiDocument#tokenHeaders]
 record ServiceApi(
         List<HttpRoute> routes,

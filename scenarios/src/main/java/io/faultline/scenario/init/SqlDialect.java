@@ -7,7 +7,8 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A relational database that a client library can reach as a backing service.
+/// The SQL databases that `init` recognizes in a user's project, by driver artifact and URL scheme.
+/// Each maps to a simulated backing service, and can rewrite a connection URL to point at it.
 enum SqlDialect {
     POSTGRES(
             ServiceKind.POSTGRES,
@@ -27,7 +28,7 @@ enum SqlDialect {
 
     final ServiceKind service;
 
-    /// Its name in a URL.
+    /// The database's name in a connection URL.
     final String scheme;
 
     final String superuser;
@@ -40,21 +41,21 @@ enum SqlDialect {
         this.drivers = List.of(drivers);
     }
 
-    /// Those whose driver a module has.
+    /// The dialects whose driver a module has.
     static List<SqlDialect> available(Dependencies dependencies) {
         return Stream.of(values())
                 .filter(it -> it.drivers.stream().anyMatch(dependencies::has))
                 .toList();
     }
 
-    /// Whether it is the database of a URL of JDBC, R2DBC or Vert.x.
+    /// Whether a JDBC, R2DBC or Vert.x URL refers to this database.
     boolean matches(String url) {
         return Stream.of("jdbc:", "r2dbc:", "vertx-reactive:", "")
                         .anyMatch(api -> url.startsWith(api + scheme + ":"))
                 || this == POSTGRES && url.startsWith("r2dbc:postgres:");
     }
 
-    /// A URL with another host. It keeps the database and all parameters but those of TLS.
+    /// Replaces the host of a URL. Keeps the database and all parameters except the TLS ones.
     String onHost(String url, String host) {
         int slashes = url.indexOf("//");
         var base =

@@ -13,10 +13,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// The best scenario for a project that [DraftRun]s have found.
+/// Selects a working scenario for `init` by testing the candidates in short trial runs
+/// ([DraftRun]), and holds the result.
 ///
 /// The most promising client is tried first, with one replica. If it fails, all others are tried in
-/// one run, and those that become ready are confirmed alone. A second replica is added if the
+/// one run, and each client that becomes ready is confirmed alone. A second replica is added if the
 /// result also works with it.
 public final class TriedDraft {
 
@@ -31,7 +32,7 @@ public final class TriedDraft {
 
     /// Runs the trials.
     ///
-    /// @param progress takes a sentence before each
+    /// @param progress receives a progress message before each trial
     public TriedDraft(ProjectScenario scenario, Consumer<String> progress) {
         this.scenario = scenario;
         this.progress = progress;

@@ -13,10 +13,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/// A `write` that stores an id, and a `list` that may return all stored ids. The types do not prove
-/// that the two belong together; a [DraftRun] does.
+/// A candidate workload for the client that `init` generates: a POST request that stores an id, and
+/// a GET route, SQL query or Kafka topic that may return all stored ids. The pairing is a guess
+/// from names and types, which a [DraftRun] confirms.
 ///
-/// @param description where the list comes from, for people
+/// @param description a human-readable name for the source of the list
 record WorkloadDraft(
         SampleRequest request,
         IdFormat id,

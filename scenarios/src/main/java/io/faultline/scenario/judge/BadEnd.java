@@ -27,15 +27,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Whether a scenario says anything of the grave findings with which its run ends. A run that ends
-/// badly, and of whose end nothing was expected, cannot be said to be as it should be.
+/// Makes a run inconclusive if it ends with a severe finding, such as a recovery livelock, that no
+/// expectation of the scenario covers. Such a run must not pass merely because nothing checked it.
 ///
-/// A scenario speaks of how a run ends if it says what is to come in the end (`eventually`), names
-/// what was found or its kin under `never` or `sometimes`, whichever variety of it, or expects what
-/// comes with it: that a quorum is lost, that recoveries are put off or left to an operator, or
-/// that none is completed.
+/// A finding is covered if the scenario tolerates it, has any `eventually` goal, names it or a
+/// related diagnosis under `never` or `sometimes`, or expects one of its symptoms: a lost quorum,
+/// deferred or escalated recoveries, or no completed recovery.
 ///
-/// @param measurements what was measured in the run
+/// @param measurements the metrics of the run
 public record BadEnd(Scenario scenario, Map<String, Measurement> measurements) {
 
     private static final Set<Class<? extends Observed>> TROUBLE =
@@ -57,8 +56,8 @@ public record BadEnd(Scenario scenario, Map<String, Measurement> measurements) {
                     Occurrence.RECOVERY_ESCALATED.label(),
                     Occurrence.RECOVERY_QUEUED.label());
 
-    /// What else speaks of a finding when it is forbidden or asked for. A scenario that forbids
-    /// acting without a quorum accepts that recoveries wait for one.
+    /// Related diagnoses that also cover a finding under `never` or `sometimes`. A scenario that
+    /// forbids acting without a quorum accepts that recoveries wait for one.
     private static final Map<String, Set<String>> KIN =
             Map.of(
                     "recovery-livelock{parked}",
@@ -68,9 +67,9 @@ public record BadEnd(Scenario scenario, Map<String, Measurement> measurements) {
                     "starvation",
                     Set.of("recovery-livelock"));
 
-    /// Leaves open what the scenario is silent about.
+    /// Returns an inconclusive result for each kind of finding that is not covered.
     ///
-    /// @param grave the grave findings with which the run ended
+    /// @param grave the severe findings with which the run ended
     public List<Judgement> judge(List<Finding> grave) {
         var unexpected = new LinkedHashMap<String, Finding>();
         grave.stream()
@@ -102,7 +101,7 @@ public record BadEnd(Scenario scenario, Map<String, Measurement> measurements) {
                 || isTroubleCounted();
     }
 
-    /// That something is down and nothing looks after it is a run's purpose, if it has one.
+    /// If the scenario checks anything at all, an abandoned shard is assumed to be intended.
     private boolean isSomethingAskedFor() {
         return !scenario.expect().isEmpty()
                 || scenario.expect().promises() == Promised.ALL
@@ -124,7 +123,7 @@ public record BadEnd(Scenario scenario, Map<String, Measurement> measurements) {
                 .anyMatch(pattern -> TROUBLE.contains(pattern.meant()));
     }
 
-    /// Whether it is bounded how often there may be trouble, and there was some.
+    /// Whether a threshold bounds a nonzero count of escalations, deferrals or quorum losses.
     private boolean isTroubleCounted() {
         return scenario.thresholds().keySet().stream()
                 .filter(measured -> COUNTS_OF_TROUBLE.contains(Judge.part(measured).metric().key()))

@@ -24,13 +24,14 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/// The reads, the writes or the calls on one lock of a client. Each series must make progress by
-/// itself: a service that can only be read has not recovered.
+/// The calls of one kind by one client (its reads, its writes, or its calls on one lock), with
+/// their timing and outcomes. The liveness check requires each series to make progress separately:
+/// a service that can only be read has not recovered.
 ///
-/// @param noun what one of the calls is called, such as `write`
-/// @param attempts in order of their start
-/// @param held when some client held the lock; empty for other calls
-/// @param orphaned from when a holder of the lock ended without releasing it until the next grant
+/// @param noun the name of a call in messages, such as `write`
+/// @param attempts the calls, in order of their start
+/// @param held the periods in which some client held the lock; empty for other calls
+/// @param orphaned the periods from a holder's exit without a release until the next grant
 record CallSeries(
         String client,
         String noun,
@@ -50,7 +51,7 @@ record CallSeries(
     /// How a call ended.
     enum Ending {
         SUCCEEDED,
-        /// The service said no, as it may to a conflicting update.
+        /// The service refused the call, as it may for a conflicting update.
         DECLINED,
         FAILED,
         /// The client or the run ended first, or the client reported no outcome.

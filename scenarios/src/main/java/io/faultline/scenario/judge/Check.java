@@ -4,8 +4,8 @@ import io.faultline.report.verdict.Judgement;
 
 import java.util.List;
 
-/// One aspect of a run's verdict. Checks are independent of each other; [Validity] then decides
-/// which of their results stand.
+/// One check of a finished run, which contributes results to its verdict. Checks are independent of
+/// each other; [Validity] then downgrades the results that the run does not support.
 @FunctionalInterface
 interface Check {
 

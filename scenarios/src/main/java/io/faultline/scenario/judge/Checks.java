@@ -8,7 +8,8 @@ import io.faultline.report.verdict.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Applies all checks to a run.
+/// Computes the verdict of a finished run: applies every [Check] in a fixed order, adds notes and
+/// hints, and lets [Validity] mark unsupported results as inconclusive.
 public final class Checks {
 
     /// In the order in which their results are reported.

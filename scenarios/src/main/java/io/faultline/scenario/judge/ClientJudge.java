@@ -25,8 +25,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Checks that the declared clients became ready, sent load and read the final state. Otherwise the
-/// run proves nothing, whatever its other checks say.
+/// Checks that the test clients that a scenario declares became ready, sent load and read the final
+/// state, using the status lines that they print. Otherwise the run is inconclusive, whatever its
+/// other checks report.
 final class ClientJudge {
 
     private final Clients clients;
@@ -172,7 +173,7 @@ final class ClientJudge {
                 : "; restartAfter restarts a program";
     }
 
-    /// The servers of a client that have ended by themselves.
+    /// Describes the client's servers that have exited.
     private String exited(String client) {
         return clients.clients().get(client).hosts().stream()
                 .map(NodeId::name)

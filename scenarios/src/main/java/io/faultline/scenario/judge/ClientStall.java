@@ -12,9 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
 
-/// A client's wait for a response within one fault-free period. It is usually a single call.
+/// A period in which a client waited for a response although no fault was active. The liveness
+/// check ([ProgressJudge]) compares it with a bound. It is usually one call, but may span retries.
 ///
-/// @param period the fault-free period
+/// @param period the enclosing fault-free period
 /// @param span from the first call to the response, or to when the client last waited
 /// @param waited the part of the span that counts: calls, and the pauses before calls that failed
 /// @param failed the calls that failed in this time
@@ -29,7 +30,7 @@ record ClientStall(
         Attempt longest,
         Ending ending) {
 
-    /// A shorter wait at the end of a run says nothing.
+    /// A shorter wait at the end of a run is ignored.
     static final long NOTICEABLE = Duration.ofSeconds(1).toNanos();
 
     /// The waits of a series, in order of time.

@@ -15,7 +15,8 @@ import io.faultline.report.verdict.Judgement;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Checks that a run tested something: it has expectations, and its faults took effect.
+/// Marks a run as inconclusive if it tested nothing: it has no expectations, none of its faults
+/// took effect, or an actor started a thread outside the simulation.
 final class CoverageCheck implements Check {
 
     @Override

@@ -18,7 +18,9 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/// How long a healthy system may keep a client waiting, if the scenario sets no bound.
+/// Computes how long a client may wait for a response after faults have healed, if the scenario
+/// sets no `expect.progress` bound. The bound is at least 30 s, and grows to allow for exponential
+/// backoff, the system's usual slowness and the after-effects of faults.
 final class DefaultProgressBound {
 
     /// Covers common session timeouts, elections and the waits of connection pools.

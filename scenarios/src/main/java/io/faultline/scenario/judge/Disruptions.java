@@ -26,11 +26,12 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The periods in which clients cannot expect service: a fault is active, a host is down, or a
-/// program is waiting to be started.
+/// Extracts from a trace the periods in which clients cannot expect service: a fault is active, a
+/// host is down or paused, or a program is waiting to be started. Liveness is checked only outside
+/// these periods.
 final class Disruptions {
 
-    /// These are over once they have acted, even if the scenario gives them no end.
+    /// These faults are instantaneous, even if the scenario gives them no end.
     private static final Set<String> MOMENTARY =
             Set.of(Kind.name(Restart.class), Kind.name(ConnectionReset.class));
 
@@ -55,8 +56,8 @@ final class Disruptions {
 
     private record Paused(String host) {}
 
-    /// @param clients the programs that make calls; they are not taken for servers, even if they
-    ///   open a port
+    /// @param clients the programs that make calls; they do not count as servers, even if they open
+    ///   a port
     Disruptions(Programs programs, Set<String> clients, Trace trace, long end) {
         this.end = end;
         firstFault = end;

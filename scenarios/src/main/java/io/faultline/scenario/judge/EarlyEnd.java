@@ -9,7 +9,8 @@ import io.faultline.report.verdict.Judgement;
 import io.faultline.scenario.execution.CrashLoop;
 import io.faultline.scenario.execution.MemoryWatch;
 
-/// Says why a run ended before the end of its last phase.
+/// Builds the inconclusive check result for a run that stopped before the end of its last phase. It
+/// names the cause: a memory, output or event limit, a failed threshold, or a crash loop.
 record EarlyEnd(FinishedRun run) {
 
     /// Whether the programs' output or the memory ran into a limit. Such a cause leads the summary.

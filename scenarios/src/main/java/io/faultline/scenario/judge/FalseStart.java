@@ -27,23 +27,24 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// A program that has ended with an error before anything went wrong: it was given something that
-/// it cannot use, so the run shows nothing.
+/// A simulated program that failed at start-up: it exited with an error before any fault was
+/// injected. This usually means a misconfiguration, so the run is inconclusive.
 ///
-/// @param exit when it ended
-/// @param said the last exception that it printed, and its last line, but for a stack trace
+/// @param exit the trace entry of the exit
+/// @param said the last exception and the last line that the program printed, without stack frames
 public record FalseStart(Trace.Entry exit, List<String> said) {
 
     private static final Pattern EXCEPTION =
             Pattern.compile("(Exception in thread|Caused by:) .*|[\\w.$]+(Exception|Error)(:.*)?");
 
-    /// The first one of a run, or else a server that only ever exits with code 0.
+    /// The first unexpected start-up failure, or else the exit that completed a crash loop.
     public static Optional<FalseStart> in(Scenario scenario, Trace trace) {
         return in(trace, scenario.expect().observed())
                 .or(() -> CrashLoop.in(scenario, trace).map(exit -> withoutError(trace, exit)));
     }
 
-    /// Such a program has usually printed its usage, which begins with the most useful line.
+    /// For a program that exited with code 0. It has usually printed its usage, so the first line
+    /// is the most useful.
     public static FalseStart withoutError(Trace trace, Trace.Entry exit) {
         for (var entry : trace.only(Printed.class)) {
             var line = ((Printed) entry.what()).line();
@@ -54,7 +55,7 @@ public record FalseStart(Trace.Entry exit, List<String> said) {
         return new FalseStart(exit, List.of());
     }
 
-    /// The first one of a run of whose exit nothing is expected.
+    /// The first start-up failure whose exit the scenario does not expect.
     public static Optional<FalseStart> in(Trace trace, List<ExpectedObservation> expected) {
         return all(trace).stream()
                 .filter(it -> expected.stream().noneMatch(it::isMeantBy))
@@ -66,7 +67,7 @@ public record FalseStart(Trace.Entry exit, List<String> said) {
                 && expected.by().map(program()::equals).orElse(true);
     }
 
-    /// Those of a run, in order. A program that is started again may work then.
+    /// All start-up failures in order, without programs that worked after a restart.
     public static List<FalseStart> all(Trace trace) {
         var said = new HashMap<String, String>(); // looked up, never iterated
         var thrown = new HashMap<String, String>(); // looked up, never iterated
@@ -127,12 +128,12 @@ public record FalseStart(Trace.Entry exit, List<String> said) {
         return !line.isBlank() && !Character.isWhitespace(line.charAt(0));
     }
 
-    /// Its name.
+    /// The name of the program.
     public String program() {
         return exit.actor();
     }
 
-    /// What happened, without a full stop.
+    /// A description of the failure, without a full stop.
     public String sentence() {
         int code = ((ProgramExited) exit.what()).code();
         return "%s exited at %s with exit code %s%s%s"

@@ -22,9 +22,10 @@ import io.faultline.scenario.Scenario;
 import java.util.List;
 import java.util.Optional;
 
-/// Names what the faults of a scenario hit, in the terms in which the scenario chose it.
+/// Describes the targets of a scenario's faults for the impact report, in the terms in which the
+/// scenario selected them: zones, racks, regions, roles or node names.
 ///
-/// @param scenario with its faults drawn
+/// @param scenario the scenario with its random faults generated
 public record FaultTargets(Scenario scenario) implements ImpactReader.Targets {
 
     private static final int MOST_NAMES = 3;
@@ -74,7 +75,7 @@ public record FaultTargets(Scenario scenario) implements ImpactReader.Targets {
         };
     }
 
-    /// The kind of places that a selector chooses whole, if it does.
+    /// The kind of failure domain, if the selector chooses whole domains.
     private static Optional<Domain> domain(Selector selector) {
         if (selector.whole().isPresent()
                 || selector.mode().filter(mode -> mode != Mode.ALL).isPresent()

@@ -18,13 +18,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// What the checks know of a run.
+/// The input of every [Check]: a finished run's scenario and simulation output, with the analyses
+/// of its trace.
 ///
 /// @param omittedFaults the positions of the faults that were left out
 /// @param history the run, prepared for diagnoses
 /// @param mandates the violations of invariants
-/// @param findings what was diagnosed
-/// @param clients the calls of its clients
+/// @param findings the results of the diagnoses
+/// @param clients the history of client calls
 /// @param falseStart the first program that failed before any fault, unless that is expected
 /// @param progress empty if the progress of clients is not checked
 public record FinishedRun(
@@ -51,7 +52,7 @@ public record FinishedRun(
         return output.outcome().clock();
     }
 
-    /// Whether it reached the end of its last phase.
+    /// Whether the run reached the end of its last phase.
     boolean isComplete() {
         return !end().isBefore(scenario.phases().end());
     }

@@ -13,7 +13,8 @@ import io.faultline.scenario.format.Own;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Checks `expect.eventually`.
+/// Checks the liveness goals under a scenario's `expect.eventually`. Each goal must be reached by a
+/// deadline after the faults end, unless the surviving shards form no quorum.
 final class GoalCheck implements Check {
 
     @Override

@@ -30,7 +30,7 @@ public record IneffectiveFaults(Scenario scenario, Set<Integer> without, Trace t
     public String reasons() {
         var explained = new HashSet<>(without);
         trace.all(FaultTookEffect.class).forEach(it -> explained.add(it.fault()));
-        // Many random faults of a model hit what is down already, which needs no explanation.
+        // Many random faults of a model hit nodes that are already down; that needs no explanation.
         boolean isEachMeant = scenario.programs().isPresent() || explained.equals(without);
         trace.all(FaultSkipped.class).forEach(it -> explained.add(it.fault()));
         var injected = new HashMap<Integer, Trace.Entry>(); // looked up, never iterated

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// A period of a run, in nanoseconds.
+/// An interval of virtual time in nanoseconds, with the set operations that liveness checks need.
 record Interval(long from, long to) {
 
     long length() {

@@ -16,8 +16,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Checks `expect.always`, `expect.breaks`, `expect.tolerates` and the built-in invariants. Those
-/// that hold and that the scenario does not name share one result.
+/// Checks the invariants of a finished run: the built-in ones, and the ones that the scenario lists
+/// as required (`expect.always`), expected to break (`expect.breaks`) or tolerated
+/// (`expect.tolerates`). Unlisted invariants that hold are reported as a single result.
 public final class InvariantCheck implements Check {
 
     /// The invariants that must be watched while the trace is read.
@@ -33,7 +34,7 @@ public final class InvariantCheck implements Check {
                 .toList();
     }
 
-    /// Whether a run must satisfy it: every law, and the guarantees that the scenario asks for.
+    /// Whether an invariant is required: built in, or a guarantee that the scenario asks for.
     static boolean isRequired(Invariant invariant, Expectations expect) {
         return expect.always().contains(invariant.key())
                 || invariant.isImplied()

@@ -5,7 +5,8 @@ import io.faultline.model.observation.Observed.FaultHealed;
 
 import java.util.Optional;
 
-/// The last fault of a run, if it outlasted the chaos phase.
+/// The last fault of a run to heal, if it healed after the chaos phase. Liveness deadlines then
+/// count from its healing instead of from the end of chaos.
 ///
 /// @param fault its position in the scenario
 record LateFault(int fault, SimTime healed) {

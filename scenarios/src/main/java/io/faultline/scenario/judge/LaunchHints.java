@@ -21,7 +21,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Names the setting that a program lacks, when its exceptions show that it lacks one.
+/// Recognizes exceptions that show a misconfigured simulated program, and adds a hint with the
+/// missing setting to the verdict: `--add-opens` or `--add-exports` for a closed JDK package, or a
+/// later `programs.startDate` for a certificate that is not valid yet.
 final class LaunchHints {
 
     /// In the messages of `InaccessibleObjectException`, `IllegalAccessError` and

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Reports where programs did not run as on a real host: ignored JVM options, the limits of agents,
-/// and subprocesses.
+/// Produces verdict notes on how simulated programs ran differently than on a real host: ignored
+/// JVM options, the limits of Java agents, and simulated or missing subprocesses.
 public record LaunchNotes(Programs programs, Trace trace) {
 
     private static final int MAX_COMMANDS = 4;

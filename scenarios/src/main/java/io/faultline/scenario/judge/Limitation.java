@@ -15,9 +15,10 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /// The first point of a run at which a program needed something that Faultline does not simulate.
+/// Violations after this point are reported as inconclusive.
 ///
-/// @param result reports it. It is not a matter of coverage, so allowing vacuous runs does not turn
-///   it green
+/// @param result the check result that reports it. It is not a coverage result, so allowing vacuous
+///   runs does not make the run pass
 record Limitation(Judgement result, SimTime time) {
 
     /// Finds the limitation that decides a run, if there is one.

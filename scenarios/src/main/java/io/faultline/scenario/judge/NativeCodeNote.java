@@ -8,7 +8,8 @@ import java.util.ArrayList;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/// Reports which native code of a run was real, and which was simulated.
+/// Produces the verdict note that lists the native code that a run's programs used: JNI libraries
+/// that really ran, and C functions that were simulated.
 public final class NativeCodeNote {
 
     private NativeCodeNote() {}

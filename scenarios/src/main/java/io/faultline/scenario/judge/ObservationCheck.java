@@ -9,7 +9,8 @@ import io.faultline.scenario.Finding;
 
 import java.util.List;
 
-/// Checks `expect.observed` and `expect.order`.
+/// Checks that a run's trace contains the events that the scenario lists under `expect.observed`,
+/// and the event sequences under `expect.order`.
 final class ObservationCheck implements Check {
 
     @Override

@@ -13,7 +13,8 @@ import io.faultline.scenario.Judge;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Checks `expect.never` and `expect.sometimes`.
+/// Checks that the events and diagnoses that a scenario lists under `expect.never` did not occur in
+/// a run, and that the ones under `expect.sometimes` did.
 final class OccurrenceCheck implements Check {
 
     private static final CheckId NO_OUTAGE = CheckKind.NEVER.of(new Outage().name());

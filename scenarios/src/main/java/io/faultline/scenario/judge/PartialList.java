@@ -11,14 +11,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// A declared client's list that has exactly the oldest or the newest of the acknowledged writes,
-/// as a page or a limited query would.
+/// A client's HTTP list response that looks paginated or truncated: it has exactly the oldest or
+/// the newest of the acknowledged writes. [Validity] uses it to avoid reporting the missing writes
+/// as data loss.
 ///
-/// @param size the number of the client's ids in it
-/// @param mayBeLoss whether a fault explains it at least as well as a limit
+/// @param size the number of the client's ids in the response
+/// @param mayBeLoss whether a fault explains the response at least as well as a page limit
 record PartialList(ClientCall read, int size, boolean isOldest, boolean mayBeLoss) {
 
-    /// Shorter lists are no pages. Most page sizes are multiples of this, or powers of two.
+    /// The shortest list that counts as a page. Most page sizes are its multiples or powers of two.
     private static final int SMALLEST_PAGE = 5;
 
     /// The list behind an anomaly, if it is of this kind.

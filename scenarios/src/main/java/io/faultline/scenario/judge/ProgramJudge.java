@@ -51,8 +51,8 @@ public record ProgramJudge(Scenario scenario, Trace trace) {
         return judgements;
     }
 
-    /// Judges a run in which threads must not fail in some way. With assertions disabled, the
-    /// absence of failed ones proves nothing.
+    /// Checks that a kind of thread failure never occurs. With assertions disabled, the absence of
+    /// failed assertions proves nothing.
     public Judgement never(Occurrence occurrence) {
         var judgement = occurrence.never(trace);
         return occurrence == Occurrence.ASSERTION_FAILED

@@ -33,8 +33,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Checks that every client that makes calls gets a response within a bound while no fault is
-/// active.
+/// The liveness check for runs of real programs: while no fault is active, every client that makes
+/// calls must get a response within a bound. The bound is the scenario's `expect.progress`, or else
+/// a [DefaultProgressBound].
 ///
 /// Without `expect.progress`, a wait that the run is too short to decide is reported as a finding.
 /// It makes the run inconclusive only with `--strict`.
@@ -417,7 +418,7 @@ public final class ProgressJudge {
                 && calls.attempts().getLast().from() < periods.getLast().from();
     }
 
-    /// What the run says nothing about.
+    /// A remark on the final period that was not checked; empty if there is none.
     private String unchecked() {
         var last = periods.getLast();
         return last.to() < end

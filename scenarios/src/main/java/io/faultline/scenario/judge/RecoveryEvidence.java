@@ -10,8 +10,9 @@ import io.faultline.scenario.judge.CallSeries.Ending;
 import java.util.List;
 import java.util.Optional;
 
-/// Decides whether a run shows that its clients have recovered. The absence of a long wait does
-/// not: a client may be stuck between calls, or be refused every time.
+/// Requires positive evidence that a run's clients recovered: successful calls after the last
+/// fault, and no call left hanging. The absence of a long wait is not enough for the liveness
+/// check, since a client may be stuck between calls, or be refused every time.
 ///
 /// @param periods the fault-free periods; not empty if there are series
 /// @param series grouped [by kind][CallSeries#byKind]
@@ -25,7 +26,7 @@ record RecoveryEvidence(
         long bound,
         long suspicious) {
 
-    /// What the run does not show; empty if every client has recovered.
+    /// Describes the missing evidence; empty if every client has recovered.
     Optional<String> missing() {
         return withoutSuccess().or(this::withoutOutcome);
     }

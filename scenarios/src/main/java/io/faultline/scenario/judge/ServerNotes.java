@@ -12,7 +12,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 
-/// Says which build of each native server has run, and what it was refused.
+/// Produces verdict notes on the real native servers of a run, such as databases: the installation
+/// and checksum of each, and the unsupported system calls that the simulator refused.
 final class ServerNotes {
     private ServerNotes() {}
 

@@ -110,7 +110,7 @@ final class SilentClients {
         return new Lull(calls, new Interval(calls.lastResponse(period.to()), until));
     }
 
-    /// Whether a client went on from one series to another, as from writing to verifying. If their
+    /// Whether a client moved on from one series to another, as from writing to verifying. If their
     /// calls alternated, they may come from two threads, of which one is stuck.
     private static boolean follows(CallSeries next, CallSeries previous) {
         long first = previous.attempts().getFirst().from();

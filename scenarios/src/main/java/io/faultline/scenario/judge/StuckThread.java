@@ -15,13 +15,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/// A thread of a program that does not get on until the run ends: what it should have done was not
-/// put to the test.
+/// A thread of a simulated program that is still stuck when the run ends. Its remaining work was
+/// never tested, so the run is inconclusive.
 ///
-/// @param entry says so
+/// @param entry the [ThreadStuck] entry of the trace
 record StuckThread(Trace.Entry entry) {
 
-    /// The first one of a run.
+    /// The first thread that became stuck and was never freed.
     static Optional<StuckThread> in(Trace trace) {
         var stuck = new LinkedHashMap<List<String>, Trace.Entry>();
         for (var entry :

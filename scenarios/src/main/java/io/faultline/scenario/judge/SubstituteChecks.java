@@ -17,7 +17,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/// Names the hosts that run a substitute, and finds the requests that one does not support.
+/// Reports the use of substitutes, which are Faultline's built-in stand-ins for real servers and
+/// libraries such as RocksDB. Each host that runs one gets a note in the verdict, and a request
+/// that a substitute does not support makes the run inconclusive.
 public final class SubstituteChecks {
 
     private SubstituteChecks() {}

@@ -4,7 +4,8 @@ import io.faultline.model.leadership.Fixed;
 import io.faultline.model.recovery.RecoverySettings.Starts;
 import io.faultline.scenario.Scenario;
 
-/// How a modelled system reacts to a node that is down.
+/// Determines from a scenario's settings whether anything in the modelled system would detect,
+/// restart or otherwise react to a failed node.
 public record Supervision(Scenario scenario) {
 
     /// Whether a recovery, an operator or a health check would start the node.

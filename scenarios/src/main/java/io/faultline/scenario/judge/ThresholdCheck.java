@@ -13,10 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Checks `thresholds`.
+/// Checks the metrics of a finished run against the bounds in the scenario's `thresholds` section.
 public final class ThresholdCheck implements Check {
 
-    /// For a count of programs' failed calls, the fraction that tells whether any call ended.
+    /// The error rate that goes with a count of programs' failed calls. It is empty in a run in
+    /// which no call ended.
     public static Optional<Part> errorRate(Part part, Frame frame) {
         return part.metric() == Metrics.REQUESTS_FAILED && frame.ofPrograms()
                 ? Optional.of(new Part(ProgramMetrics.ERROR_RATE, part.tags()))

@@ -19,7 +19,9 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 
-/// What went wrong in a run although no expectation covers it. It does not change the verdict.
+/// Collects the problems of a run that no expectation of the scenario covers, such as diagnoses,
+/// broken guarantees and uncaught exceptions. They are reported beside the verdict, and change it
+/// only if the scenario forbids every finding.
 public record UnexpectedFindings(FinishedRun run) {
 
     /// The findings to report beside the verdict, the worst first.

@@ -15,13 +15,14 @@ import io.faultline.report.verdict.Judgement;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 
-/// A partition that is down when the run ends, and a run in which nothing was ever suspected: it
-/// was over before a detector could notice anything.
+/// A shard outage that the failure detector had not noticed when the run ended: the shard is still
+/// down, and no shard was ever suspected. Such a run is too short to show that a reaction to the
+/// failure never happens.
 ///
-/// @param since when it went down
+/// @param since when the shard went down
 public record Unnoticed(PartitionId partition, SimTime since) {
 
-    /// The one that has been down for longest.
+    /// The longest undetected outage of a run, if there is one.
     public static Optional<Unnoticed> in(Trace trace) {
         if (trace.has(StatusChanged.class)) {
             return Optional.empty();
@@ -39,7 +40,7 @@ public record Unnoticed(PartitionId partition, SimTime since) {
                 .map(first -> new Unnoticed(first.getKey(), first.getValue()));
     }
 
-    /// What never happened in such a run.
+    /// The inconclusive result that replaces a passed `never` check.
     public Judgement judgement(CheckId expected, SimTime end) {
         return new Judgement(
                 expected,

@@ -12,11 +12,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// All rules by which the result of a check becomes inconclusive, because the run did not test what
-/// the check assumes.
+/// Downgrades check results to inconclusive when the run did not test what the check assumes: a
+/// program failed to start, a list response looks paginated, the run ended early, or a program
+/// needed a feature that Faultline does not simulate.
 record Validity(FinishedRun run) {
 
-    /// The results that stand, and the reasons why others do not.
+    /// Returns the adjusted results, with added results that give the reasons.
     List<Judgement> apply(List<Judgement> checked) {
         var results = new ArrayList<>(checked);
         run.falseStart().ifPresent(start -> afterFalseStart(start, results));
@@ -29,7 +30,7 @@ record Validity(FinishedRun run) {
         return results;
     }
 
-    /// An expected event may be missing only because its program was. An observed violation stands.
+    /// An expected event may be missing only because its program exited. Observed violations stand.
     private void afterFalseStart(FalseStart start, List<Judgement> results) {
         var settled = settledObservations();
         results.replaceAll(it ->

@@ -1,3 +1,4 @@
-/// The checks that `Judge` applies to every finished run, whatever its scenario expects: faults
-/// without effect, programs that failed to start, stuck threads and unmentioned severe findings.
+/// The checks that compute a finished run's verdict: the scenario's expectations and thresholds,
+/// and the built-in checks for client progress, faults without effect, start-up failures, stuck
+/// threads and unexpected severe findings.
 package io.faultline.scenario.judge;

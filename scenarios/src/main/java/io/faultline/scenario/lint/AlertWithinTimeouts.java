@@ -7,8 +7,8 @@ import io.faultline.scenario.lint.Contradiction.Setting;
 import java.time.Duration;
 import java.util.stream.Stream;
 
-/// An alert for slow recovery means that something is wrong, so it is not raised while a recovery
-/// keeps to all of its time-outs.
+/// Lint rule that flags a slow-recovery alert limit below the sum of the first attempt's timeouts.
+/// Such an alert may fire although the recovery meets all of its timeouts.
 @Definition(
         "the limit of the slow-recovery alert is at least the sum of the first attempt's timeouts")
 public record AlertWithinTimeouts() implements Rule {

@@ -14,28 +14,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/// Heartbeats of healthy senders as they arrive: drawn from what the network does to messages,
-/// without a run. They may be lost, late, or overtake each other.
+/// A fixed-seed Monte Carlo sample of heartbeat arrival times from healthy senders, under the
+/// scenario's network latency, jitter and loss. Lint rules use it to estimate the rate of false
+/// suspicions without running a simulation.
 ///
-/// @param period at which each sender sends them
-/// @param senders the heartbeats of each, in the order in which they arrive
+/// @param period the heartbeat interval, in nanoseconds
+/// @param senders the heartbeats of each sender, in order of arrival
 record Arrivals(long period, List<List<Beat>> senders) {
 
-    /// So many are drawn that what happens once in some thousand heartbeats is seen.
+    /// Heartbeats per sender: enough in total to see events with a rate of one in several thousand.
     private static final int DRAWN = 1000;
 
     private static final int SENDERS = 50;
 
-    /// Heartbeats are sent at multiples of their period from when the sender began, and silence may
-    /// be looked at in step with that.
+    /// One heartbeat. Heartbeats are sent at multiples of the period from the sender's start, and
+    /// the detector's checks may be in phase with them.
     ///
-    /// @param number from 0
-    /// @param sent when it is sent, in nanoseconds
-    /// @param at when it arrives
+    /// @param number the sequence number, from 0
+    /// @param sent the send time, in nanoseconds
+    /// @param at the arrival time
     record Beat(int number, long sent, long at) {}
 
-    /// @param from where the senders are
-    /// @param to where they arrive
+    /// @param from the senders' node
+    /// @param to the receiver's node
     static Arrivals of(Duration period, Topology topology, NodeId from, NodeId to) {
         var network = topology.network();
         var latency = latency(topology, from, to);
@@ -63,7 +64,7 @@ record Arrivals(long period, List<List<Beat>> senders) {
         return new Arrivals(period.toNanos(), senders);
     }
 
-    /// How long a message takes one way, without what jitter adds.
+    /// The one-way latency between two nodes, without jitter.
     static Distribution latency(Topology topology, NodeId from, NodeId to) {
         var network = topology.network();
         var here = topology.location(from).region();
@@ -75,10 +76,10 @@ record Arrivals(long period, List<List<Beat>> senders) {
         return measured == null ? network.latency() : new Constant(measured.toNanos() / 2.0);
     }
 
-    /// In which share of the periods silence becomes suspicious.
+    /// The fraction of heartbeat periods in which a detector would suspect the sender.
     ///
-    /// @param tolerance makes one for each sender
-    /// @param check silence is looked at at the multiples of this; at any time if it is 0
+    /// @param tolerance creates the detector state for each sender
+    /// @param check the interval between the detector's checks; 0 for continuous checking
     double suspicious(Supplier<Tolerance> tolerance, Duration check) {
         return senders.stream()
                         .mapToInt(beats -> suspicions(beats, tolerance.get(), check.toNanos()))
@@ -100,7 +101,7 @@ record Arrivals(long period, List<List<Beat>> senders) {
         return suspicions;
     }
 
-    /// The longest time between two of one sender.
+    /// The longest gap between two consecutive arrivals from one sender.
     Duration longest() {
         long longest = 0;
         for (var beats : senders) {

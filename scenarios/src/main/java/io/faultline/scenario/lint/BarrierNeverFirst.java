@@ -11,9 +11,10 @@ import io.faultline.scenario.lint.Contradiction.Setting;
 
 import java.util.stream.Stream;
 
-/// Where it is said how many missed rounds make a suspicion, they can make one. Beside heartbeats
-/// they cannot: after each strike the next check of heartbeats either finds a sign of life, which
-/// takes the strike back, or has found silence before.
+/// Lint rule that flags settings for suspecting a shard after several missed barrier rounds
+/// (strikes) when a heartbeat detector makes them ineffective. After each strike, the next
+/// heartbeat check either sees a heartbeat and resets the strikes, or has already detected the
+/// silence.
 @Definition(
         "if `strikes` or `confirm` is set, missed rounds can raise a suspicion. With heartbeats"
                 + " they cannot, because each heartbeat resets the strikes")

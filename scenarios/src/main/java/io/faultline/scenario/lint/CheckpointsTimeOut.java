@@ -9,8 +9,8 @@ import io.faultline.scenario.lint.Contradiction.Setting;
 import java.time.Duration;
 import java.util.stream.Stream;
 
-/// A full checkpoint must be written before its timeout. The first checkpoint is a full one, so
-/// otherwise none ever completes.
+/// Lint rule that flags a checkpoint timeout shorter than the time to write a full checkpoint. The
+/// first checkpoint is a full one, so no checkpoint would ever complete.
 @Definition("a full checkpoint is written within its `timeout`; otherwise none ever completes")
 public record CheckpointsTimeOut() implements Rule {
 

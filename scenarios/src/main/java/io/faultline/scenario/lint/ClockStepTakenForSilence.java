@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// A clock that is set forward makes all others silent for as long as the step, to an actor that
-/// measures silence by it. A step that is expected is shorter than the silence that makes a
-/// suspicion.
+/// Lint rule that flags a planned forward step of the coordinator's clock that exceeds the failure
+/// detector's timeout. The step makes the last heartbeats look older by the same amount, so live
+/// shards are suspected or declared failed.
 @Definition(
         "a step of the coordinator's clock plus one heartbeat interval does not exceed the"
                 + " suspicion timeout")

@@ -10,13 +10,14 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Settings that do not go together.
+/// A lint finding: scenario settings that conflict under a [Rule], with the consequence and the
+/// suggested fixes.
 ///
-/// @param rule the name of the rule that they break
-/// @param consequence what comes of it in a run
-/// @param inequality what holds between them and should not, in numbers
-/// @param settings what it is made of, the one to look at first in front
-/// @param remedies alternative ways to remove it, the best first
+/// @param rule the name of the violated rule
+/// @param consequence the effect on a run
+/// @param inequality the offending relation between the settings, with their values
+/// @param settings the settings involved, the most relevant first
+/// @param remedies alternative fixes, the best first
 public record Contradiction(
         String rule,
         String consequence,
@@ -43,13 +44,13 @@ public record Contradiction(
         return new Contradiction(rule, consequence, inequality, shown, verified);
     }
 
-    /// One of the settings.
+    /// A setting that is involved in a contradiction.
     ///
     /// @param path as in `--set`
-    /// @param place where it is written, or what it is a part of if it is left to its default
+    /// @param place its position in the file, or its parent's position if it is defaulted
     public record Setting(String path, String value, Place place, boolean isWritten) {
 
-        /// A setting as it is, or as it is by default.
+        /// A setting with its written or default value.
         static Setting of(Written written, String path) {
             var value =
                     written.places()
@@ -58,7 +59,7 @@ public record Contradiction(
             return of(written, path, value.orElse("none"));
         }
 
-        /// @param value what there is to say of it
+        /// @param value the text to show as the value
         static Setting of(Written written, String path, String value) {
             var places = written.places();
             return new Setting(path, value, places.near(path), places.of(path).isPresent());

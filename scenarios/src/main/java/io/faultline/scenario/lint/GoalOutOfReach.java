@@ -19,8 +19,9 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// What is asked for is possible with these time-outs: a goal for detection or recovery is no
-/// shorter than the least that they take, nor is the limit of an alert.
+/// Lint rule that flags latency thresholds, `all-healthy` deadlines and alert limits that cannot be
+/// met, because they are shorter than the minimum time for detection or recovery with the
+/// configured timeouts.
 @Definition(
         "thresholds, goals and alert limits allow for the minimum time that detection and recovery"
                 + " take")
@@ -29,10 +30,10 @@ public record GoalOutOfReach() implements Rule {
     private static final Set<Comparison> FROM_ABOVE =
             EnumSet.of(Comparison.LESS, Comparison.AT_MOST, Comparison.EQUAL);
 
-    /// The least time that something takes, and the setting that makes it so.
+    /// A lower bound on a latency, and the setting that causes it.
     ///
     /// @param most a goal that can be met
-    /// @param faster how to meet a given goal instead
+    /// @param faster the remedies that lower the latency to a given goal
     private record Floor(
             Duration least,
             String words,
@@ -144,8 +145,8 @@ public record GoalOutOfReach() implements Rule {
                 settings.strategy().levels(settings).getFirst(), settings, written);
     }
 
-    /// The detector, if crashes are noticed by silence and by nothing else, and by a clock that is
-    /// not set.
+    /// The detector, if missing heartbeats are the only way to detect a crash, and no fault can
+    /// change its clock.
     private static Optional<Heartbeats> bySilence(Scenario scenario) {
         var protocol = scenario.protocol();
         boolean isAlone =
@@ -162,7 +163,7 @@ public record GoalOutOfReach() implements Rule {
         return Heartbeats.alone(protocol).filter(_ -> isAlone);
     }
 
-    /// An alert that every failure raises says nothing of how well it was found.
+    /// An alert that fires on every failure carries no information.
     private Stream<Contradiction> alerts(Written written) {
         var protocol = written.scenario().protocol();
         return protocol.monitor().stream()
@@ -216,7 +217,7 @@ public record GoalOutOfReach() implements Rule {
                 cause);
     }
 
-    /// A partition that crashes late in chaos is found and recovered only after that.
+    /// A shard that crashes late in the chaos phase may not recover before the deadline.
     private Stream<Contradiction> healthy(Written written) {
         var scenario = written.scenario();
         var eventually = scenario.expect().eventually();

@@ -23,15 +23,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A detector of any kind that measures silence, and how much it bears as long as signs of life
-/// come as regularly as they are sent.
+/// A uniform view of any heartbeat-based failure detector (timeout, session, probe, phi accrual and
+/// others) for lint rules. It gives the effective suspicion and failure timeouts under regular
+/// heartbeats, and proposes the setting changes that lengthen or shorten them.
 ///
-/// @param at its path
+/// @param at the path of the detector's settings
 record Heartbeats(HeartbeatDetector detector, String at) {
 
     private static final String AT = "protocol.detector";
 
-    /// That of a system, if it has one.
+    /// The heartbeat detector of a protocol, including one within a connection-based detector.
     static Optional<Heartbeats> of(Protocol protocol) {
         return switch (protocol.detector().orElse(null)) {
             case Connections(HeartbeatDetector silence, _, _) ->
@@ -40,8 +41,7 @@ record Heartbeats(HeartbeatDetector detector, String at) {
         };
     }
 
-    /// That of a system which notices crashes by silence and not by closed connections, if it has
-    /// one.
+    /// The heartbeat detector of a protocol, unless closed connections also reveal crashes.
     static Optional<Heartbeats> alone(Protocol protocol) {
         return protocol.detector()
                 .filter(HeartbeatDetector.class::isInstance)
@@ -52,12 +52,12 @@ record Heartbeats(HeartbeatDetector detector, String at) {
         return detector.heartbeat();
     }
 
-    /// The silence that makes a partition suspected.
+    /// The silence after which a shard is suspected.
     Duration suspect() {
         return detector.suspicion();
     }
 
-    /// The silence that makes it failed.
+    /// The silence after which a shard is declared failed.
     Duration failure() {
         return switch (detector) {
             case Probe probe -> probe.detection();
@@ -78,7 +78,7 @@ record Heartbeats(HeartbeatDetector detector, String at) {
         return detector.tolerance();
     }
 
-    /// A setting of the detector, or the silence that it bears if it has no setting of that name.
+    /// A setting of the detector, or its effective timeout if it has no setting of that name.
     Setting setting(Written written, String key) {
         boolean isMeant = key.equals("suspect") || key.equals("failure");
         return !isMeant || detector instanceof HeartbeatTimeout
@@ -93,7 +93,7 @@ record Heartbeats(HeartbeatDetector detector, String at) {
                                                 key.equals("suspect") ? suspect() : failure())));
     }
 
-    /// The name of a setting in messages: that of the real system, if a preset has one.
+    /// The name of a setting in messages: the real system's name, if a preset has one.
     String name(Written written, String key) {
         boolean isTimeout = detector instanceof Session && !key.equals("heartbeat");
         return written.system()
@@ -147,7 +147,7 @@ record Heartbeats(HeartbeatDetector detector, String at) {
         };
     }
 
-    /// The ways to stop suspecting healthy partitions on a slow or lossy network.
+    /// The ways to stop suspecting healthy shards on a slow or lossy network.
     ///
     /// @param gap the longest time between two heartbeats that arrive
     List<Remedy> tolerateNetwork(Duration gap, Duration roundTrip) {

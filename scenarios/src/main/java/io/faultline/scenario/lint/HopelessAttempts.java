@@ -9,8 +9,8 @@ import io.faultline.scenario.lint.Contradiction.Setting;
 import java.time.Duration;
 import java.util.stream.Stream;
 
-/// An attempt to recover a partition can be over within its time-out. If it cannot, all attempts
-/// fail, and retries only make it take longer until an operator is called.
+/// Lint rule that flags a recovery timeout shorter than the minimum duration of the recovery
+/// phases. Every attempt then times out, and retries only delay the escalation to an operator.
 @Definition("the phases of a recovery fit into its `timeout`; otherwise no retry helps")
 public record HopelessAttempts() implements Rule {
 
@@ -40,7 +40,7 @@ public record HopelessAttempts() implements Rule {
                 Setting.of(written, "protocol.recovery.phases.validating"));
     }
 
-    /// How long an attempt takes at least.
+    /// The minimum duration of an attempt.
     static Duration least(Level level, RecoverySettings recovery, Written written) {
         var phases = level.phases();
         return Spans.least(phases.detecting())

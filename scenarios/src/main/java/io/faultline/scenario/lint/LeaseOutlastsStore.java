@@ -7,7 +7,8 @@ import io.faultline.scenario.lint.Contradiction.Setting;
 
 import java.util.stream.Stream;
 
-/// The holder of a lease takes it to be over no later than the store that gives it to another.
+/// Lint rule that flags a leader lease that its holder considers valid for longer than the lease
+/// store does. The store can then grant the lease to a successor while the old leader still leads.
 @Definition("a lease expires for its holder no later than it does in the store")
 public record LeaseOutlastsStore() implements Rule {
 

@@ -19,14 +19,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// What a scenario plans to lose for good.
+/// Computes from a scenario's planned crashes how many nodes are lost permanently, and when. The
+/// lint rules for lost quorums and majorities use it.
 final class Losses {
 
     private Losses() {}
 
-    /// Some nodes or partitions that are lost at a time.
+    /// A number of nodes or shards that are lost at one time.
     ///
-    /// @param path of the plan, as in `--set`
+    /// @param path the path of the fault or action, as in `--set`
     record Loss(Duration at, int count, String path) {
 
         Loss times(int each) {
@@ -34,8 +35,7 @@ final class Losses {
         }
     }
 
-    /// The nodes that crash at a time that is known, and that only a recovery starts again, if
-    /// anything does.
+    /// The crashes at known times whose nodes only a recovery could restart.
     static List<Loss> ofCrashes(Scenario scenario) {
         var losses = new ArrayList<Loss>();
         if (!scenario.script().isEmpty() || scenario.budget().isPresent()) {
@@ -53,7 +53,7 @@ final class Losses {
         return losses;
     }
 
-    /// What is declared failed comes back by a recovery alone, if suspicions do not heal.
+    /// Whether a crash has no end, or gets its node declared failed and only a recovery heals that.
     private static boolean isForGood(PlannedFault planned, Scenario scenario) {
         var length = length(planned);
         return length.isEmpty()
@@ -79,9 +79,9 @@ final class Losses {
                         .map(length -> Duration.ofNanos(Distribution.spanOf(length.min())));
     }
 
-    /// How many nodes a crash takes out, at least.
+    /// The minimum number of nodes that a crash takes down.
     ///
-    /// @param before the nodes that are named by others; a node is lost once
+    /// @param before the nodes that earlier crashes named; a node is lost only once
     private static int lost(Crash crash, Topology topology, Set<Integer> before) {
         var named =
                 Stream.concat(
@@ -118,7 +118,7 @@ final class Losses {
         };
     }
 
-    /// Those within a span of the first one, as one.
+    /// Merges the losses that occur within a time span after the first one.
     static Optional<Loss> together(List<Loss> losses, Duration span) {
         return losses.stream()
                 .map(Loss::at)
@@ -136,7 +136,7 @@ final class Losses {
                 });
     }
 
-    /// A larger cluster with as many partitions on each node as before.
+    /// A larger cluster with as many shards on each node as before.
     static Remedy grown(Topology topology, int nodes) {
         int each = Math.max(1, topology.partitions() / topology.nodeIds().size());
         var partitions =

@@ -15,8 +15,9 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The members that are planned to crash together leave a majority behind. Without one none of them
-/// can lead, and only a leader could have the others recovered.
+/// Lint rule that flags planned crashes that leave fewer than a majority of the members, when
+/// leadership requires a majority. No member can then lead, and only a leader could recover the
+/// others, so the loss is permanent.
 @Definition("if leadership requires a majority, a majority of members survives the planned crashes")
 public record MajorityLostForGood() implements Rule {
 
@@ -58,8 +59,8 @@ public record MajorityLostForGood() implements Rule {
         };
     }
 
-    /// Without a detector nothing is recovered. With one, a leader that is left has those recovered
-    /// that crashed before the next ones do.
+    /// Without a detector nothing is recovered, so all crashes add up. With one, only crashes
+    /// within the detection time do, since the leader recovers earlier ones.
     private static Optional<Loss> lost(Scenario scenario) {
         var protocol = scenario.protocol();
         var span =

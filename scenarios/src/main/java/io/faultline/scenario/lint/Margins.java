@@ -5,8 +5,9 @@ import io.faultline.scenario.Scenario;
 
 import java.time.Duration;
 
-/// Upper estimates that a remedy must allow for. Rules report what is certain to go wrong; their
-/// remedies must also cover what is only likely to.
+/// Pessimistic estimates of heartbeat gaps, round trips, and detection and recovery times, from
+/// which lint rules compute the values that they suggest. A rule reports only what is certain to go
+/// wrong, but its suggested fix must also cover what is merely likely.
 final class Margins {
 
     /// Runs of lost heartbeats that are rarer than this are ignored.
@@ -37,7 +38,7 @@ final class Margins {
                 .plus(Leadership.longest(network.jitter()).multipliedBy(2));
     }
 
-    /// The longest first attempt to recover a partition.
+    /// The longest first attempt to recover a shard.
     static Duration attempt(Scenario scenario) {
         var recovery = scenario.protocol().recovery();
         var phases = recovery.strategy().levels(recovery).getFirst().phases();

@@ -7,7 +7,8 @@ import io.faultline.scenario.lint.Contradiction.Setting;
 import java.time.Duration;
 import java.util.stream.Stream;
 
-/// A node that leaves its machine is gone before that fails.
+/// Lint rule that flags a failure prediction whose lead time is too short to migrate a node off its
+/// machine. Every predicted failure then occurs before the migration finishes.
 @Definition("moving a node off its machine takes less than the lead time of a failure prediction")
 public record MoveComesTooLate() implements Rule {
 

@@ -13,16 +13,16 @@ import io.faultline.scenario.lint.Contradiction.Setting;
 import java.time.Duration;
 import java.util.stream.Stream;
 
-/// A member waits for its leader for longer than it is between two heartbeats of a healthy one, as
-/// the network delivers them.
+/// Lint rule that flags an election timeout so short that network delay and loss trigger elections
+/// under a healthy leader. It estimates their number from sampled heartbeats ([Arrivals]).
 @Definition(
         "the election timeout is longer than the gap between two heartbeats of a healthy leader")
 public record NeedlessElections() implements Rule {
 
-    /// With three to be expected, a run without any is one in twenty.
+    /// The expected count from which the rule reports. At three, 95% of the runs have at least one.
     private static final double CERTAIN = 3;
 
-    /// How long a member waits for its leader, drawn anew after each heartbeat.
+    /// A member's election timeout, sampled again after each heartbeat.
     private record Patience(Distribution timeout, RandomStream chance) implements Tolerance {
 
         @Override

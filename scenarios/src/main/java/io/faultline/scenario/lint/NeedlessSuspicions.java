@@ -11,13 +11,13 @@ import io.faultline.scenario.lint.Contradiction.Setting;
 import java.time.Duration;
 import java.util.stream.Stream;
 
-/// Silence is suspicious only if it is longer than a healthy partition may be silent: the time
-/// between two heartbeats, and what the network adds to it by delaying or losing some.
+/// Lint rule that flags a suspicion timeout so short that network delay and loss make healthy
+/// shards suspected. It estimates the false suspicions from sampled heartbeats ([Arrivals]).
 @Definition(
         "the suspicion timeout is longer than the gap between two heartbeats of a healthy shard")
 public record NeedlessSuspicions() implements Rule {
 
-    /// With three to be expected, a run without any is one in twenty.
+    /// The expected count from which the rule reports. At three, 95% of the runs have at least one.
     private static final double CERTAIN = 3;
 
     @Override

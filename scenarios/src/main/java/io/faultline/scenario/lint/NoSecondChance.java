@@ -6,10 +6,10 @@ import io.faultline.scenario.Written;
 
 import java.util.stream.Stream;
 
-/// Between suspicion and failure there is time for a heartbeat. If there is none, a suspicion that
-/// was due to lost heartbeats is never withdrawn, and all that it does is to make detection slower.
+/// Lint rule that flags suspicion and failure timeouts with no heartbeat due between them. A
+/// suspicion caused by lost heartbeats can then never be cleared, so the gap only delays detection.
 ///
-/// Time-outs that are no further apart than two checks are meant to be one.
+/// Timeouts that are at most two check intervals apart are treated as a single timeout.
 @Definition(
         "a heartbeat that can clear a suspicion is due before the shard is declared failed."
                 + " Timeouts that are at most two checks apart are treated as one")
@@ -45,7 +45,7 @@ public record NoSecondChance() implements Rule {
                 });
     }
 
-    /// Of a partition that is heard from at multiples of a period, silence ends at one of them.
+    /// Heartbeats arrive at multiples of the period, so one must fall between the two timeouts.
     private static boolean isDenied(Heartbeats detector) {
         long period = detector.heartbeat().toNanos();
         long suspect = detector.suspect().toNanos();

@@ -7,7 +7,9 @@ import io.faultline.scenario.lint.Contradiction.Setting;
 
 import java.util.stream.Stream;
 
-/// Before entities move, operations in flight are waited for, and for longer than one takes.
+/// Lint rule that flags a `pauseTimeout`, the time for which a recovery drains in-flight
+/// operations, that is shorter than the mean service time. The recovery then aborts, or moves data
+/// while clients are changing it.
 @Definition("the wait for in-flight operations (`pauseTimeout`) is longer than an operation takes")
 public record OperationsOutlastPause() implements Rule {
 

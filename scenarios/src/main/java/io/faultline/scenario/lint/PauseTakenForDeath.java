@@ -30,11 +30,11 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// A garbage collection is no failure, so a detector has to wait for a sign of life for longer than
-/// one takes.
+/// Lint rule that flags planned GC pauses that exceed a failure detector's or a leader's timeout,
+/// so that live nodes are declared failed or a live leader is deposed.
 ///
-/// A pause of a node with partitions may be there to be found. One of the coordinator is not: it is
-/// itself that measures silence. Nor are those that memory pressure brings again and again.
+/// It covers pauses of the coordinator, which measures the silence itself, and the recurring pauses
+/// of `memory-pressure`. Other pauses of nodes with shards may be meant to be detected.
 @Definition(
         "a GC pause plus one heartbeat interval does not exceed the failure timeout or the timeout"
                 + " that deposes a leader. Pauses of nodes with shards count only under"
@@ -218,7 +218,7 @@ public record PauseTakenForDeath() implements Rule {
                         Remedy::and);
     }
 
-    /// The holder's lease ends as much earlier than the store's as it did.
+    /// Keeps the margin by which the lease expires earlier for its holder than in the store.
     private static Remedy tolerate(Lease lease, Duration silence) {
         var early =
                 Spans.max(Duration.ZERO, lease.lasts().minus(lease.valid().orElse(lease.lasts())));

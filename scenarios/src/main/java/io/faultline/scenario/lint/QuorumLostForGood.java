@@ -24,8 +24,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// The partitions that are planned to fail together leave a quorum behind. Without one nothing is
-/// recovered, and only a recovery could bring the quorum back.
+/// Lint rule that flags planned simultaneous failures that leave fewer shards than a quorum.
+/// Recovery requires a quorum, and only a recovery could restore it, so the loss is permanent.
 @Definition(
         "a quorum of shards survives the planned simultaneous failures; without a quorum, nothing"
                 + " is recovered")
@@ -74,8 +74,7 @@ public record QuorumLostForGood() implements Rule {
                 .orElse(Topology.MAX_PARTITIONS);
     }
 
-    /// Those that crash before the first of them is declared failed, and that only a recovery
-    /// starts again, if anything does.
+    /// The shards that crash permanently before the first of them is declared failed.
     private static Optional<Loss> crashes(Scenario scenario) {
         return Heartbeats.alone(scenario.protocol())
                 .filter(detector -> detector.watch() instanceof Coordinator)
@@ -90,8 +89,7 @@ public record QuorumLostForGood() implements Rule {
         return topology.partitions() / topology.nodeIds().size();
     }
 
-    /// Those that are reported so often that they are suspected before the first of them is
-    /// confirmed.
+    /// The shards that scripted reports make suspected before the first of them is confirmed.
     private static Optional<Loss> reports(Scenario scenario) {
         var suspicion = scenario.protocol().suspicion();
         boolean isOnlyReported =

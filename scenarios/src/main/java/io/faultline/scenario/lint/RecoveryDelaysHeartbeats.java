@@ -12,8 +12,8 @@ import io.faultline.scenario.lint.Contradiction.Setting;
 import java.time.Duration;
 import java.util.stream.Stream;
 
-/// A recovery makes work for healthy nodes, and their heartbeats wait behind it. If that takes
-/// longer than a failure takes to be certain, the recovery of one partition fails others.
+/// Lint rule that flags a cascading failure: a recovery puts so much work on healthy nodes that
+/// their heartbeats queue for longer than the failure timeout, and they are declared failed too.
 @Definition(
         "the work that a recovery causes on a node (ingesting entities, and serving client retries"
                 + " after the pause) takes less than the failure timeout")
@@ -33,7 +33,7 @@ public record RecoveryDelaysHeartbeats() implements Rule {
                                 backlog(written, detector, recovery)));
     }
 
-    /// What survivors take in.
+    /// Checks the time that surviving shards need to ingest the failed shard's entities.
     private Stream<Contradiction> inheritance(
             Written written, Heartbeats detector, RecoverySettings recovery) {
         var topology = written.scenario().topology();
@@ -76,7 +76,7 @@ public record RecoveryDelaysHeartbeats() implements Rule {
         return one.multipliedBy(entities);
     }
 
-    /// What clients ask for again that were refused while operations were paused.
+    /// Checks the time to serve the retries of requests that were rejected during the recovery.
     private Stream<Contradiction> backlog(
             Written written, Heartbeats detector, RecoverySettings recovery) {
         var scenario = written.scenario();

@@ -11,11 +11,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Turns the changes that a rule proposes into remedies that work on the file.
+/// Verifies the fixes that lint rules propose, so that only working fixes are shown.
 ///
-/// A proposal is restated in the names that the file uses, applied, and linted again. If the
-/// contradiction remains or a new one appears, its remedy is added. A proposal that makes the file
-/// invalid, or never settles, is dropped.
+/// A proposal is restated in the names that the scenario file uses, applied, and linted again. If
+/// the contradiction remains or a new one appears, its remedy is added. A proposal that makes the
+/// file invalid, or never converges, is dropped.
 final class Remedies {
 
     /// A timeout that lengthens its own heartbeat settles in about five rounds.

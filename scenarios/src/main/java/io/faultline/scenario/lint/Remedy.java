@@ -11,7 +11,8 @@ import java.util.SequencedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Changes that together remove a contradiction.
+/// A suggested fix for a lint finding ([Contradiction]): scenario settings to change or remove
+/// together.
 public record Remedy(List<Change> changes) {
 
     static final Remedy NONE = new Remedy(List.of());

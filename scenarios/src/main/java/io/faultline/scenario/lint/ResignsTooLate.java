@@ -9,13 +9,14 @@ import io.faultline.scenario.lint.Contradiction.Setting;
 import java.time.Duration;
 import java.util.stream.Stream;
 
-/// A leader that hears from no majority resigns before the others elect another one. Both wait from
-/// about its last heartbeat on.
+/// Lint rule that flags a leader's resignation timeout that is longer than the other members'
+/// election timeout. Both count from about the last heartbeat, so an isolated leader keeps leading
+/// after its successor is elected.
 @Definition(
         "a leader that cannot reach a majority resigns before the other members elect a new one")
 public record ResignsTooLate() implements Rule {
 
-    /// Of two members, the one that is left is no majority.
+    /// With two members, the remaining one is not a majority and cannot elect a successor.
     private static final int LEAST = 3;
 
     @Override

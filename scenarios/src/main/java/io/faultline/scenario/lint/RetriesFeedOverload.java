@@ -15,9 +15,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// What clients ask for again does not keep alive the overload because of which they do. It does if
-/// a queue can be longer than their patience, so that all work in it is for clients that are gone,
-/// and if with all repetitions as much is asked for as can be done, or more.
+/// Lint rule that flags settings that allow a self-sustaining retry storm. It arises if the queue
+/// delay can exceed the client timeout, so that all queued work is wasted, and the load with
+/// retries reaches the workers' capacity.
 ///
 /// Bronson et al., *Metastable failures in distributed systems*, HotOS 2021.
 @Definition(
@@ -27,19 +27,19 @@ public record RetriesFeedOverload() implements Rule {
 
     private static final double NANOS_PER_SECOND = 1e9;
 
-    /// A hundredth of a per mille of a repetition is none.
+    /// The tolerance for floating-point error in a number of retries.
     private static final double ROUNDING = 1e-5;
 
     private static final int MANY = 100;
 
-    /// With more work than this, every tenth request once more is too much.
+    /// From this utilization on, even a retry budget of 10% is too much.
     private static final double BUSY_WITH_BUDGET = 0.9;
 
-    /// What is asked for while no client has an answer in time.
+    /// The offered load while all requests time out.
     ///
-    /// @param load as a share of what workers can do
-    /// @param after how long a backlog must take for that
-    /// @param words how the load comes about
+    /// @param load the load as a fraction of the workers' capacity
+    /// @param after the queue delay that triggers the storm
+    /// @param words the formula of the load, for the message
     private record Storm(double load, Duration after, String words) {}
 
     @Override
@@ -87,8 +87,8 @@ public record RetriesFeedOverload() implements Rule {
                 settings.stream().map(path -> Setting.of(written, path)).toArray(Setting[]::new));
     }
 
-    /// A short queue refuses requests, and a client that is refused asks again at once unless it
-    /// has a backoff: without end, that is another storm.
+    /// A short queue rejects requests, and a rejected client retries at once unless it has a
+    /// backoff. With very many retries, that is another storm.
     private static List<Remedy> remedies(
             Written written, Workers workers, double busy, double service, ClientSettings clients) {
         long length = Math.max(1, Math.round(clients.timeout().toNanos() / service / 2));
@@ -107,7 +107,7 @@ public record RetriesFeedOverload() implements Rule {
                 : List.of(queue, budget);
     }
 
-    /// Whether what is in the queue is for clients that still wait, or clients stop asking.
+    /// Whether queued requests cannot outlive the client timeout, or a breaker stops the retries.
     private static boolean isBounded(double service, Workers workers, ClientSettings clients) {
         return workers.dropExpired()
                 || workers.shedAfter()
@@ -119,7 +119,7 @@ public record RetriesFeedOverload() implements Rule {
                 || clients.breaker().isPresent();
     }
 
-    /// The load of as many requests as may wait at once.
+    /// The highest load that the clients' bulkhead allows.
     private static double mostAtOnce(Workload asked, ClientSettings clients, double service) {
         return clients.bulkhead()
                 .map(most ->
@@ -130,8 +130,8 @@ public record RetriesFeedOverload() implements Rule {
                 .orElse(Double.MAX_VALUE);
     }
 
-    /// Requests come in at a rate, and each is sent again and again. The first few repetitions may
-    /// be enough, if they fit into the run.
+    /// The storm of an open-loop workload, in which each arriving request is retried. The first few
+    /// retries may be enough, if they fit into the run.
     private static Optional<Storm> ofRequests(
             Written written, double busy, ClientSettings clients) {
         if (clients.budget().isPresent()) {
@@ -167,7 +167,7 @@ public record RetriesFeedOverload() implements Rule {
                         Spans.about(Spans.mean(written.scenario().workload().get().service())));
     }
 
-    /// Each user asks, repeats the question, gives up, thinks and asks again.
+    /// The storm of a closed-loop workload: each user sends, retries, gives up, thinks and repeats.
     private static Storm ofUsers(
             int users, Workload asked, ClientSettings clients, double service) {
         double questions = 1.0 + clients.retries();
@@ -186,7 +186,7 @@ public record RetriesFeedOverload() implements Rule {
                         Spans.about(Spans.mean(asked.service()))));
     }
 
-    /// How long it is until a client without an answer has asked so many times again.
+    /// The time that a client without responses takes to send a number of retries.
     private static double takes(ClientSettings clients, int retries) {
         return retries * (double) clients.timeout().toNanos()
                 + clients.backoff().map(backoff -> backoff.totalNanos(retries)).orElse(0.0);

@@ -10,11 +10,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Settings that must go together. A kind is a record, and its class name in kebab-case is its name
-/// in findings.
+/// A lint rule: a static check for scenario settings that contradict each other. Each rule is a
+/// record, and its class name in kebab-case is its name in findings.
 ///
-/// What a rule says comes true in the run, or is true of it whatever it does; what is merely
-/// unusual breaks none.
+/// A rule reports only problems that will occur in the run, or that hold regardless of the run.
+/// Settings that are merely unusual are not reported.
 public sealed interface Rule
         permits NeedlessSuspicions,
                 NoSecondChance,
@@ -52,14 +52,13 @@ public sealed interface Rule
     /// The contradictions of a scenario.
     Stream<Contradiction> check(Written written);
 
-    /// Its name.
     default String name() {
         return Kind.name(this);
     }
 
-    /// What breaks this rule.
+    /// Creates a finding of this rule.
     ///
-    /// @param settings the one to look at first in front
+    /// @param settings the settings involved, the most relevant first
     default Stream<Contradiction> broken(
             String consequence, String inequality, Remedy remedy, Setting... settings) {
         return broken(consequence, inequality, List.of(remedy), settings);
@@ -88,7 +87,7 @@ public sealed interface Rule
         return all().stream().flatMap(rule -> rule.check(written)).toList();
     }
 
-    /// One of each kind.
+    /// One instance of each rule.
     static List<Rule> all() {
         return Kinds.of(Rule.class);
     }

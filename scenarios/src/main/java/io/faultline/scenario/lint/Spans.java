@@ -8,7 +8,8 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.time.Duration;
 
-/// Spans of time as people write them.
+/// Duration helpers for lint rules: rounds durations to a few significant digits for messages and
+/// suggested values, and converts a distribution's mean or minimum to a duration.
 final class Spans {
 
     private Spans() {}
@@ -18,12 +19,12 @@ final class Spans {
         return Durations.print(rounded(span, 3, RoundingMode.HALF_UP));
     }
 
-    /// With two significant digits, and not less: `1.3s`.
+    /// Rounded up to two significant digits: `1.3s`.
     static String atLeast(Duration span) {
         return Durations.print(roundedUp(span));
     }
 
-    /// With two significant digits, and not more.
+    /// Rounded down to two significant digits.
     static String atMost(Duration span) {
         return Durations.print(rounded(span, 2, RoundingMode.DOWN));
     }

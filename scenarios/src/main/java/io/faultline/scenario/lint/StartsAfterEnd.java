@@ -7,7 +7,7 @@ import io.faultline.scenario.lint.Contradiction.Setting;
 import java.time.Duration;
 import java.util.stream.Stream;
 
-/// A program that is due after the end of the run never runs, and so checks nothing.
+/// Lint rule that flags a program that is scheduled to start after the run ends, and so never runs.
 @Definition("every program starts before the run ends")
 public record StartsAfterEnd() implements Rule {
 

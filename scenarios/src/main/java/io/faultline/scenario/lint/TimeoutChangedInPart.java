@@ -14,8 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Several settings of a preset may follow from one time-out of the real system. Then a scenario
-/// that changes this time-out changes them all.
+/// Lint rule that flags an inconsistent override of a preset, which models a real system's
+/// configuration. A preset derives several settings from one timeout of that system; overriding
+/// only some of them gives a configuration that the real system cannot have.
 @Definition(
         "with a preset, all settings derived from one timeout of the real system agree on its"
                 + " value")
@@ -31,7 +32,7 @@ public record TimeoutChangedInPart() implements Rule {
                                 .flatMap(timeout -> check(written, preset, timeout)));
     }
 
-    /// @param parameter the time-out of the real system
+    /// @param parameter the timeout of the real system
     private Stream<Contradiction> check(Written written, String preset, String parameter) {
         var following = new LinkedHashMap<>(Presets.formulas(preset));
         following.values().removeIf(formula -> !formula.goesBy(parameter));
@@ -94,7 +95,7 @@ public record TimeoutChangedInPart() implements Rule {
         return Presets.withDefaults(preset, Map.of(parameter, value));
     }
 
-    /// How much the setting grows with the time-out.
+    /// How much the setting grows with the timeout.
     private static double slope(Formula formula, String preset, String parameter) {
         var usual = Presets.defaults(preset);
         var today = usual.get(parameter);
@@ -104,7 +105,7 @@ public record TimeoutChangedInPart() implements Rule {
                 / today.value();
     }
 
-    /// The time-out that gives a setting its value; the setting grows as the time-out does.
+    /// The timeout that gives a setting its value, assuming a slope of 1.
     private static Amount timeout(
             Formula formula, Map<String, Amount> usual, String parameter, Duration value) {
         return new Amount(

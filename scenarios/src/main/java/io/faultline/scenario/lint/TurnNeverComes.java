@@ -7,8 +7,8 @@ import io.faultline.scenario.lint.Contradiction.Setting;
 
 import java.util.stream.Stream;
 
-/// A recovery waits for its turn for as long as the one before takes. Otherwise, of partitions that
-/// fail together, only as many are recovered as may be at once, and the others give up in the line.
+/// Lint rule that flags a `lockTimeout` shorter than a typical recovery. When more shards fail
+/// together than may recover concurrently, the queued recoveries time out waiting for the lock.
 @Definition(
         "a recovery waits for its turn (`lockTimeout`) at least as long as the previous recovery"
                 + " takes")

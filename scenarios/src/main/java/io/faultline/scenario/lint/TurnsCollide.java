@@ -8,8 +8,8 @@ import io.faultline.scenario.lint.Contradiction.Setting;
 
 import java.util.stream.Stream;
 
-/// Recoveries that thwart each other wait for times that differ. If they all wait equally long,
-/// they meet again each time, until all have used up their attempts.
+/// Lint rule that flags colliding recoveries whose backoff has no jitter. They retry in lockstep
+/// and collide again, until all have used up their attempts.
 @Definition("recoveries that collide back off for different durations")
 public record TurnsCollide() implements Rule {
 

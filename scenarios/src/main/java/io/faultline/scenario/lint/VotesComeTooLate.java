@@ -11,8 +11,8 @@ import io.faultline.scenario.lint.Contradiction.Setting;
 import java.time.Duration;
 import java.util.stream.Stream;
 
-/// A candidate waits for votes for longer than they travel. Otherwise it begins another election
-/// before they arrive, and no member is ever elected.
+/// Lint rule that flags an election timeout shorter than the round trip to the nearest majority.
+/// Each candidate then starts a new election before its votes arrive, so none is ever elected.
 @Definition("a candidate waits for votes longer than their round trip takes")
 public record VotesComeTooLate() implements Rule {
 
@@ -54,7 +54,7 @@ public record VotesComeTooLate() implements Rule {
                                 : "topology.network.roundTrips"));
     }
 
-    /// How long it takes at least until a candidate can have the votes of a majority.
+    /// The minimum time for a candidate to collect a majority of votes.
     private static Duration majority(NodeId candidate, Topology topology) {
         int others = topology.nodeIds().size() / 2;
         return topology.nodeIds().stream()

@@ -17,14 +17,14 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// A setting that is written does something. If another one makes it meaningless, tuning it changes
-/// nothing.
+/// Lint rule that flags settings in a scenario file that have no effect because of other settings,
+/// such as a backoff when there is only one attempt.
 @Definition("every setting in the file has an effect")
 public record WithoutEffect() implements Rule {
 
-    /// Settings that do nothing under a condition.
+    /// Settings that have no effect under a condition.
     ///
-    /// @param below what their paths begin with
+    /// @param below the common prefix of their paths
     private record Idle(
             String below, List<String> keys, Predicate<Scenario> condition, String reason) {}
 

@@ -1,2 +1,2 @@
-/// Contradictions between the settings of a scenario, found by arithmetic, before any run.
+/// The scenario linter, which finds contradictory settings by arithmetic, without running anything.
 package io.faultline.scenario.lint;
