@@ -16,11 +16,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// What each fault cost the clients of programs.
+/// Builds the report table that shows how each injected fault affected the client programs: time
+/// until service resumed, failed calls and overall availability.
 ///
-/// A client's reads and its writes each have an outage from the start of a call that fails, or is
-/// unusually slow, until the next success. An outage counts for the faults that overlap it, or else
-/// for the last earlier one.
+/// Outages are tracked separately for each client's reads and writes, from the start of a failed or
+/// unusually slow call until the next success. An outage is attributed to the faults that overlap
+/// it, or else to the last earlier one.
 final class ClientImpact {
 
     /// A call is unusually slow if it takes this many times the median, and at least [#NOTICEABLE].

@@ -13,7 +13,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
-/// The lanes of client operations: one for each client, then throughput and latency.
+/// Builds the client rows of the HTML report's timeline: one lane of calls per client, coloured by
+/// outcome, and charts of throughput and latency.
 final class ClientLanes {
 
     private static final int ROWS = 8;

@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// One lane for each pair of hosts that exchanged packets: traffic, cuts, lost packets, and
-/// connections that were refused, were reset or timed out.
+/// Builds the network rows of the HTML report's timeline, one lane per pair of hosts: traffic,
+/// partitions, lost packets, and connections that were refused, were reset or timed out.
 final class ConnectionLanes {
 
     private static final int HEIGHT = 22;

@@ -17,8 +17,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// Lists what the crashes before a failure discarded from the disks. Writes that contain a value of
-/// the witness come first, then those made while a client was writing such a value.
+/// Lists, for a failure report, the unsynced disk writes that crashes discarded before the failure.
+/// Writes that contain a value involved in the violation come first, then those made while a client
+/// was writing such a value.
 final class DiscardedWrites {
 
     private static final int CRASHES = 5;
@@ -27,7 +28,7 @@ final class DiscardedWrites {
     /// The escapes in [LostWrite#data], which would otherwise be part of the next word.
     private static final Pattern ESCAPE = Pattern.compile("\\\\(x\\p{XDigit}{2}|.)");
 
-    /// How a change relates to the witness, the closest first.
+    /// How a discarded change relates to the violation, most relevant first.
     private enum Relation {
         CONTAINS,
         DURING,

@@ -8,8 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The witness of a failed check and the events around it. `result.json` stores it, so `explain`
-/// needs no rerun. All text is printable, and all lists are bounded.
+/// The diagnostic context of one failed check in a run of real programs: the event or client
+/// operations that show the violation (the witness), and the relevant log lines, faults and
+/// threads. `result.json` stores it, so `explain` needs no rerun. All text is printable, and all
+/// lists are bounded.
 ///
 /// @param check the name of the check
 /// @param finding its result, in a sentence
@@ -29,7 +31,7 @@ import java.util.stream.Stream;
 /// @param faults the faults that began before the failure and took effect
 /// @param warnings exceptions and warnings between the first fault and the failure
 /// @param threads the stack traces of failed threads, and the known deadlocks, hangs and stalls
-/// @param discarded what the crashes before the failure discarded from the disks
+/// @param discarded the disk writes that crashes discarded before the failure
 /// @param roles the roles that hosts had before the failure
 /// @param related a warning of the failing host, after the lines that led to it on another host
 /// @param identifier the word that connects the related lines
@@ -64,7 +66,7 @@ public record Evidence(
     /// @param text has several lines if it includes a stack trace
     public record Line(int entry, SimTime time, String host, String text) {
 
-        /// The line as the representative of further ones.
+        /// Appends the number of similar lines that this one represents.
         Line withSimilar(int others) {
             return others == 0
                     ? this

@@ -8,7 +8,8 @@ import io.faultline.report.text.Quantity;
 import java.util.List;
 import java.util.function.IntPredicate;
 
-/// Formats [Evidence] as HTML. It needs the style sheet `program.css`.
+/// Renders the [Evidence] for failed checks (operations, log lines, faults and thread dumps) as
+/// collapsible HTML cards of bounded size. It needs the style sheet `program.css`.
 public final class EvidenceHtml {
 
     /// The bytes for all thread dumps together.

@@ -37,7 +37,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Collects the [Evidence] for one failed check.
+/// Collects the [Evidence] that explains one failed check in a run of real programs. It determines
+/// the operations, values and time involved, then scans the merged log of all hosts for related
+/// lines, warnings and stalled threads.
 final class EvidenceSearch {
 
     private static final int CHECKS = 5;

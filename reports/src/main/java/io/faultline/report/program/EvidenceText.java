@@ -8,7 +8,8 @@ import io.faultline.report.text.Quantity;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Formats [Evidence] for a terminal.
+/// Renders the [Evidence] for a failed check (operations, log lines, faults and thread dumps) as
+/// plain text for a terminal.
 public final class EvidenceText {
 
     private static final int TIME = 10;

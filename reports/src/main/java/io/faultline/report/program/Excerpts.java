@@ -5,7 +5,7 @@ import io.faultline.report.text.Printable;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 
-/// Shortens program output, which may be megabytes per line.
+/// Truncates program output, whose lines may be megabytes long, to short excerpts for reports.
 public final class Excerpts {
 
     /// The number of characters of a line that are shown.

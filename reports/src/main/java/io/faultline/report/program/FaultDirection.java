@@ -2,8 +2,9 @@ package io.faultline.report.program;
 
 import io.faultline.model.observation.Observed.FaultInjected;
 
-/// Names a network partition so that a reader sees when it cuts only one direction. The trace has
-/// the direction only in the fault's description, which fingerprints keep stable.
+/// Labels a network partition in reports as one-way, inbound or outbound. The direction is parsed
+/// from the fault's description, the only place where the trace records it; run fingerprints keep
+/// that text stable.
 public final class FaultDirection {
 
     private FaultDirection() {}

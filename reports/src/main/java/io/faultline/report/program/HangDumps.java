@@ -2,8 +2,8 @@ package io.faultline.report.program;
 
 import java.util.Optional;
 
-/// The thread dumps that a run took because it showed signs of a hang. They are not observations,
-/// so they are not part of its fingerprint.
+/// The thread dumps taken automatically when a run showed signs of a hang or deadlock. They are not
+/// trace events, so they do not affect the run's fingerprint.
 ///
 /// @param atDeadlock when the first deadlock was observed
 /// @param atDeadline when `programs-up` was due but did not hold

@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Selects the lines that show how a host reached the state in which it logged a line. They are its
-/// last restart, the first and the last other message since then with an identifier of the same
-/// kind, and the first mention of each identifier in the line.
+/// Picks, for a failure report, the earlier log lines of a host that lead up to a given line. These
+/// are the host's last restart, the first and last other messages since then with a similar
+/// identifier (such as a log position), and the first mention of each identifier in the line.
 final class HostHistory {
 
     private static final int FOLLOWED = 6;

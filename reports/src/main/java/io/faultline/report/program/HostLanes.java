@@ -18,8 +18,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The lane of the faults, and one lane for each host: its state and role, the faults that hit it,
-/// and its warnings.
+/// Builds the host rows of the HTML report's timeline: one lane for all faults, and one per host
+/// with its state, its roles, the faults that hit it and its warnings.
 final class HostLanes {
 
     private static final int BAR = 18;

@@ -5,7 +5,8 @@ import io.faultline.report.program.HostStacks.Host;
 import io.faultline.report.program.HostStacks.Stack;
 import io.faultline.report.text.Quantity;
 
-/// Formats thread dumps as HTML: one line for each stack, which expands to its frames.
+/// Renders the thread dumps of simulated hosts as HTML: one line per distinct stack, which expands
+/// to its frames.
 final class HostStacksHtml {
 
     /// Hosts with more stacks than this begin collapsed.

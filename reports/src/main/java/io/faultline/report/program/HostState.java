@@ -2,7 +2,8 @@ package io.faultline.report.program;
 
 import io.faultline.kernel.Trace;
 
-/// The states that the lane of a host shows.
+/// The states of a simulated host as shown in the HTML report's timeline, each with a label and a
+/// CSS class.
 enum HostState {
     UP("up", "f-healthy"),
     PAUSED("paused", "f-paused"),

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/// Finds words in a log message that have both digits and letters, such as `0x100000093` or
-/// `order-15`.
+/// Extracts identifiers from log messages, so that lines of different hosts can be correlated. An
+/// identifier is a word with both digits and letters, such as `0x100000093` or `order-15`.
 final class Identifiers {
 
     private static final String WORD = "(?<=[\\s=])(?=[\\w-]*\\d)(?=[\\w-]*[A-Za-z])[\\w-]{5,}";

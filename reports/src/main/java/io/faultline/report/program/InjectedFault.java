@@ -24,7 +24,8 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// One occurrence of a fault, and the hosts that it hit.
+/// One injection of a fault in a run of real programs, reconstructed from the trace for reports:
+/// when it began and ended, which hosts it hit, and whether it took effect.
 final class InjectedFault {
 
     private static final Pattern SEPARATOR = Pattern.compile("[^\\w=-]+");

@@ -10,7 +10,8 @@ import io.faultline.report.course.Strike;
 
 import java.util.Optional;
 
-/// Tells a killed process from a power failure. The trace records both as `node-crashed`.
+/// Distinguishes a killed process from a power failure when reports describe a crash. The trace
+/// records both as `node-crashed`, so this looks up the fault that caused the event.
 public final class Kills {
 
     private Kills() {}

@@ -10,8 +10,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// One row of the timeline. Horizontal positions are percentages of the run, so the row fits any
-/// screen, and zooming only resizes one element.
+/// One row of the HTML report's timeline, rendered as SVG bars and dots. Positions are percentages
+/// of the run, so the row fits any screen and zooming only resizes one element. Neighbouring marks
+/// are merged until the row fits its size budget.
 final class Lane {
 
     private static final int FINEST = 2048;

@@ -7,7 +7,8 @@ import io.faultline.model.cluster.Parting;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A period in which the packets of a host do not reach some peers.
+/// A period in which a network partition keeps one host's packets from reaching some peers, as
+/// drawn in the HTML report's timeline.
 record LinkCut(String host, List<String> peers, SimTime from, SimTime to) {
 
     static List<LinkCut> in(ProgramRun run) {

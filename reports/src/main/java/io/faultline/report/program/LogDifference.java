@@ -9,8 +9,8 @@ import io.faultline.report.program.LogLine.Source;
 import java.util.Comparator;
 import java.util.List;
 
-/// The log lines that a run has with a fault, but not without it. Lines count as the same if they
-/// have the same [LogTemplate], whichever host prints them.
+/// Compares the logs of a run with and without one fault, and holds the lines that appear only with
+/// it. Lines count as the same if they have the same [LogTemplate], whichever host prints them.
 ///
 /// @param fault a description, such as `fault 0: pause of db`
 /// @param lines the first line of each template

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/// The distinct [templates][LogTemplate] of a log, whichever host printed them and ignoring case,
-/// in order of their first occurrence. Stack frames are left out, because they add nothing to their
-/// exception.
+/// Summarizes a log as its distinct [message templates][LogTemplate], each with its first line and
+/// a count, so that the logs of two runs can be compared. Host and case are ignored. Stack frames
+/// are left out, because they add nothing to their exception.
 public final class LogDigest {
 
     /// The maximum number of templates. It bounds memory if log parameters contain no digits.

@@ -14,8 +14,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Writes the merged log. If it does not fit, it keeps the lines that the evidence quotes, then
-/// events, warnings and other lines, each closest to the failure first.
+/// Renders the merged log of all hosts for the HTML report, within a size budget. If lines must be
+/// dropped, it keeps those that the evidence quotes, then events, warnings and other lines, each
+/// closest to the failure first.
 final class LogHtml {
 
     private static final int LINES = 12_000;

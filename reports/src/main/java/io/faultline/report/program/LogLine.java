@@ -13,11 +13,12 @@ import io.faultline.model.observation.SocketObserved.AddressChanged;
 import io.faultline.model.observation.SocketObserved.ConnectionDisrupted;
 import io.faultline.model.observation.SocketObserved.ConnectionFailed;
 
-/// A line of the merged log: program output, or an event that Faultline observed.
+/// One line in the merged log of all simulated hosts: either program output, or an event such as a
+/// crash or the start of a fault.
 ///
 /// @param entry its index in the trace
 /// @param host empty for a fault
-/// @param text unabridged, and not yet printable
+/// @param text the full text, not yet sanitized for display
 record LogLine(int entry, SimTime time, String host, LogLevel level, Source source, String text) {
 
     enum Source {

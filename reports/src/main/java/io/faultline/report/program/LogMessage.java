@@ -2,8 +2,8 @@ package io.faultline.report.program;
 
 import java.util.regex.Pattern;
 
-/// Shortens a log line to its level, logger and message. A line whose layout is not recognised
-/// stays as it is.
+/// Strips the timestamp, thread name and logger package from a program's log line, leaving the
+/// level, logger and message. A line whose layout is not recognised is unchanged.
 final class LogMessage {
 
     /// A timestamp and fields in brackets, such as the thread, followed by the level.

@@ -9,10 +9,11 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// What a search keeps of the log of one run, to compare failing runs with [PassingRuns].
+/// A compact summary of one run's log that a search stores, so that it can rank the log lines of
+/// failing runs by their rarity in [PassingRuns].
 ///
-/// @param templates of a passing run: the kinds of its records
-/// @param suspects of a failing run: the warnings and errors with the highest weights
+/// @param templates for a passing run, the hashes of its message templates
+/// @param suspects for a failing run, the warnings and errors with the highest weights
 public record LogProfile(SortedSet<Integer> templates, List<SuspectLine> suspects) {
 
     /// These bound the size of a run's record.

@@ -18,9 +18,9 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Relates the writes that a read lacks to faults: those that were active at every acknowledgement,
-/// and the first crash, kill or wipe after each. This is only an order in time; [DiscardedWrites]
-/// shows what a crash removed from a disk.
+/// Correlates lost acknowledged writes with faults, for a failure report: the faults that were
+/// active at every acknowledgement, and the first crash, kill or wipe after each write. This shows
+/// only temporal order; [DiscardedWrites] shows the data that a crash removed from a disk.
 final class LostWrites {
 
     private static final int SHOWN = 12;

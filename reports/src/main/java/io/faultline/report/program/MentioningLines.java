@@ -9,8 +9,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Collects the output that mentions a value. Once the failure has been detected, clients tend to
-/// repeat it, so from then on similar lines of a host are only counted.
+/// Collects the log lines that mention a value involved in a violation, such as a lost id. Clients
+/// tend to repeat a failure once it is detected, so later similar lines of a host are only counted.
 final class MentioningLines {
 
     private static final int SHOWN = 50;

@@ -3,7 +3,8 @@ package io.faultline.report.program;
 import java.util.List;
 import java.util.Optional;
 
-/// Finds values in log lines as whole words, so that `order-1` does not match `order-15`.
+/// Searches log lines for the values involved in a violation. It matches whole words only, so that
+/// `order-1` does not match `order-15`.
 ///
 /// @param object the register or collection that holds the values
 record Mentions(List<String> values, String object) {
@@ -45,7 +46,8 @@ record Mentions(List<String> values, String object) {
         return at;
     }
 
-    /// Whether a word goes on at an index. A dash or dot joins digits, as in `order-1-2` or `3.5`.
+    /// Whether a word continues at an index. A dash or dot joins digits, as in `order-1-2` or
+    /// `3.5`.
     private static boolean continues(String line, int index, int direction) {
         if (index < 0 || index >= line.length()) {
             return false;

@@ -41,7 +41,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/// Reads the output and the events of all hosts in order, without retaining them.
+/// Streams the merged log of a run from its trace: the output of all programs, interleaved in time
+/// order with events such as faults, crashes and failed connections. No lines are retained.
 final class MergedLog {
 
     /// The start of the line for a failed connection.

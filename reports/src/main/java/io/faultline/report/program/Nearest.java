@@ -8,7 +8,8 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.function.Supplier;
 
-/// Keeps a bounded number of items: those closest in time to a focus.
+/// A bounded top-k collection that keeps the items closest in time to a given instant. Reports use
+/// it to trim long lists to the entries around a failure.
 final class Nearest<T> {
 
     private record Item<T>(long distance, int position, T value) {}

@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 
-/// Draws the operations of a witness as intervals, with the faults among them. The axis shows the
-/// order of events, not their distance, because that is what linearizability depends on.
+/// Draws the client operations behind a consistency violation, and concurrent faults, as interval
+/// bars in text or HTML. The axis shows the order of events rather than elapsed time, because
+/// linearizability depends only on order.
 final class OperationDiagram {
 
     private static final int COLUMNS = 24;

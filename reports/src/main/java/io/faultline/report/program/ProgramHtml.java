@@ -3,7 +3,8 @@ package io.faultline.report.program;
 import io.faultline.report.html.Html;
 import io.faultline.report.verdict.Verdict;
 
-/// Writes the witness, timeline and log of a run. They need `program.css` and `program.js`.
+/// Writes the sections of the HTML report that are specific to runs of real programs: the evidence
+/// for violations, the timeline and the merged log. They need `program.css` and `program.js`.
 public final class ProgramHtml {
 
     /// Allows for the attributes that [Html#page] adds to each mark, and for links to the log.

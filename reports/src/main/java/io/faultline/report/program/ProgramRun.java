@@ -20,7 +20,8 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// A finished run of programs: the hosts, faults and client calls that its trace contains.
+/// A finished simulation run of real programs, as the reports see it: its trace, hosts, injected
+/// faults, client calls, disk losses and thread dumps. It is the input of this package's analyses.
 public final class ProgramRun {
 
     private final Trace trace;
@@ -76,12 +77,12 @@ public final class ProgramRun {
                 .orElse(List.of());
     }
 
-    /// What the faults cost its clients; empty without faults or calls.
+    /// Tabulates the impact of each fault on the clients; empty without faults or calls.
     public Optional<ImpactTable> impact() {
         return ClientImpact.of(this);
     }
 
-    /// What a search keeps of its log.
+    /// Summarizes the log for a search.
     public LogProfile logProfile(Verdict verdict) {
         return LogProfile.of(this, verdict);
     }

@@ -18,8 +18,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// Follows a warning to the host that caused it. A warning that ends in an identifier, such as a
-/// log position or a request id, often reacts to what another host did with it.
+/// Correlates a warning on the failing host with the log lines of another host that probably caused
+/// it. The link is an identifier at the end of the warning, such as a log position or a request id,
+/// that the other host logged earlier.
 ///
 /// @param identifier the last word of the warning
 /// @param lines the [history][HostHistory] of both hosts, the other host's roles, and the warning

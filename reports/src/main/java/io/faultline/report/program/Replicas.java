@@ -12,9 +12,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// Which servers have the writes that one of them lacks, according to the last read of each.
+/// Shows, for a lost-write report, how many of the missing writes each server returned in its last
+/// read. This distinguishes diverged replicas from data that was lost everywhere.
 ///
-/// @param diverged whether a server has all of them, so that they were not lost everywhere
+/// @param diverged whether some server has all of the writes
 record Replicas(Optional<Lines> lines, boolean diverged) {
 
     private static final int SHOWN = 12;

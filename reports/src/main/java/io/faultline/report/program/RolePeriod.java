@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// A period in which a host has some of the roles that the scenario defines.
+/// A period in which a host held a fixed set of the scenario's roles, such as leader, as shown in
+/// the timeline and in failure reports.
 ///
 /// @param entry the trace index at which it begins
 /// @param roles their names, separated by commas

@@ -5,7 +5,8 @@ import io.faultline.kernel.SimTime;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Assigns overlapping intervals to different rows. They must be placed in order of their start.
+/// Lays out the bars of a timeline lane by first-fit, so that overlapping intervals get different
+/// rows. Intervals must be placed in order of their start.
 final class Rows {
 
     private final List<SimTime> ends = new ArrayList<>();

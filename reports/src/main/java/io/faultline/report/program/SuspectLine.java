@@ -6,7 +6,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// A log record of a failing run that may show the cause.
+/// A log record of a failing run that is a candidate for the root cause. Candidates are ranked by
+/// their weight times their rarity in passing runs.
 ///
 /// @param template identifies records of its kind in all runs
 /// @param weight its prior score, from the failing run alone; 100 is an error that the failing host

@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
-/// Weighs each kind of log record before a failure by what the failing run alone shows: its level,
-/// its host, when it first occurred, and how often. No rule depends on the program.
+/// Scores the log records before a failure as root-cause candidates. Each message template is
+/// weighted by its level, its host, when it first occurred and how often, using only the failing
+/// run. No rule is specific to a program.
 final class SuspectSearch {
 
     private static final int SHOWN = 8;

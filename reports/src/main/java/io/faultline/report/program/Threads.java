@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Collects the threads of all hosts that are deadlocked, hung or stalled at the time of a failure,
-/// and the stack trace of the witness.
+/// Collects, for a failure report, the threads of all hosts that are deadlocked, hung or stalled at
+/// the time of the failure, and the stack trace of the exception that failed the check, if any.
 final class Threads {
 
     private static final int SHOWN = 12;

@@ -5,7 +5,8 @@ import io.faultline.report.html.Html;
 
 import java.util.List;
 
-/// The time axis of the timeline. `program.js` redraws it after a zoom.
+/// Renders the virtual-time axis of the HTML report's timeline as SVG, with ticks at round
+/// intervals. `program.js` redraws it after a zoom.
 final class TimeAxis {
 
     private static final int TICKS = 6;

@@ -9,8 +9,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/// Trusts a server whatever the issuer, name and dates of its certificate. A client reaches only
-/// simulated hosts, whose names and clocks no real certificate fits.
+/// A trust manager for the built-in HTTP test client that accepts every TLS certificate. The client
+/// reaches only simulated hosts, whose names and clocks match no real certificate.
 final class AnyCertificate extends X509ExtendedTrustManager {
 
     private AnyCertificate() {}

@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 
-/// Transfers small amounts between accounts, and sometimes reads all balances.
+/// The bank workload of the test client, as in Jepsen: transfers small amounts between random
+/// accounts, and sometimes reads all balances, whose total must stay constant.
 final class BankMix implements OperationMix {
 
     private static final int LARGEST_AMOUNT = 5;

@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-/// The JSON fields whose values are Base64 on the wire, as in gRPC gateways such as etcd's.
+/// Encodes and decodes the named JSON fields as Base64 in the HTTP test client's requests and
+/// responses, as gRPC gateways such as etcd's require.
 record Base64Fields(List<String> names) {
 
     String encode(String json) {
@@ -18,7 +19,7 @@ record Base64Fields(List<String> names) {
                 it -> Base64.getEncoder().encodeToString(it.getBytes(StandardCharsets.UTF_8)));
     }
 
-    /// A body that is no JSON is left to those who read it.
+    /// Returns a body that is not a JSON object unchanged.
     String decode(String body) throws RequestException {
         try {
             return body.stripLeading().startsWith("{")

@@ -11,15 +11,16 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// Waits until the service works, sends load until chaos is over, and reads the final state during
-/// the verify phase.
+/// The main class of the built-in test client, which runs on a simulated host and executes a client
+/// that the scenario declares (HTTP, SQL, Kafka or Redis). It waits until the service works, sends
+/// load until the chaos phase ends, and reads the final state during the verify phase.
 public final class ClientDriver {
 
     private static final Duration POLL = Duration.ofMillis(250);
     private static final Duration RETRY = Duration.ofMillis(500);
     private static final int CONNECT_MILLIS = 2000;
 
-    /// The final state is read several times, so that places that lag can be compared.
+    /// The final state is read several times, so that lagging replicas can be compared.
     private static final int FINAL_ROUNDS = 4;
 
     private final DriverArguments settings;

@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// A sequence of calls, each printed as in `call 2.17: add orders a`. Successive requests go to
-/// successive servers.
+/// One sequential session of the test client. It sends calls with retries and round-robin failover,
+/// and prints each invocation and outcome, as in `call 2.17: add orders a`. The checkers build the
+/// operation history from these lines.
 final class ClientSession {
 
     private static final Duration BACKOFF = Duration.ofMillis(100);

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The settings of a client, passed as arguments such as `http.port=8080`. The scenario parser has
-/// validated them.
+/// The settings of the test client, passed to its process as arguments such as `http.port=8080`.
+/// The scenario parser has already validated them.
 record DriverArguments(Map<String, String> values) {
 
     static DriverArguments of(String... arguments) {

@@ -32,7 +32,9 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLParameters;
 
-/// HTTP/1.1 with persistent connections, optionally over TLS.
+/// Sends the test client's requests over HTTP/1.1 with persistent connections, optionally with TLS.
+/// It handles logins and redirects, and classifies each failure as either definitely refused or of
+/// unknown outcome.
 final class HttpTransport implements Transport {
 
     private static final int MOST_REDIRECTS = 5;

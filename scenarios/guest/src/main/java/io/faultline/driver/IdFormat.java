@@ -4,8 +4,8 @@ import java.util.HexFormat;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// The form of the ids that a client writes. Each form encodes the client, so that its ids can be
-/// told from other data.
+/// The formats of the unique ids that a test client writes to the service. Each format encodes the
+/// client, so that its ids can be distinguished from other data.
 public enum IdFormat {
     /// As in `orders-k2-17`.
     TEXT("[a-z][a-z0-9-]*-k\\d+-\\d+"),

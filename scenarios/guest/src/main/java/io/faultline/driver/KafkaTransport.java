@@ -21,7 +21,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 
-/// Produces records with Kafka's own client, and reads whole topics.
+/// Sends the test client's requests to Kafka with the official client library. A write produces one
+/// record; a read consumes the whole topic up to its high watermarks.
 final class KafkaTransport implements Transport {
 
     private static final Duration POLL = Duration.ofMillis(200);

@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 
-/// Reads a few keys, and equally often overwrites them or appends to them.
+/// The key-value workload of the test client: each operation picks one of a few keys and, with
+/// equal probability, reads it or updates it (overwrites or appends) with a unique value.
 final class KeyValueMix implements OperationMix {
 
     private final UniqueIds ids;

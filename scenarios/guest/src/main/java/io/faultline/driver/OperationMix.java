@@ -2,19 +2,20 @@ package io.faultline.driver;
 
 import java.util.List;
 
-/// Generates the operations of a client. Sessions use it concurrently.
+/// A workload of the test client, such as bank transfers or set inserts. It generates the warm-up
+/// check, the operations under load and the final reads. Sessions use it concurrently.
 interface OperationMix {
 
-    /// Calls in a session, which end with the first that fails.
+    /// A sequence of calls in one session, which stops at the first failure.
     @FunctionalInterface
     interface Action {
         void run(ClientSession session) throws RequestException, InterruptedException;
     }
 
-    /// Shows that a write succeeds and can be read. It is repeated until it does not fail.
+    /// Verifies that a write succeeds and can be read back. It is retried until it passes.
     void prepare(ClientSession session) throws RequestException, InterruptedException;
 
-    /// Makes the next operation.
+    /// Executes the next operation.
     void step(ClientSession session) throws RequestException, InterruptedException;
 
     /// Makes one call that changes the state.

@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// Reads a list page by page, by counting up a query parameter.
+/// Reads a paginated HTTP list for the test client, by incrementing a page-number query parameter.
 ///
-/// Services number their pages from 0 or from 1, and answer for a page outside the list with an
-/// empty one, an error, or the nearest page again. This copes with all of them.
+/// Services number their pages from 0 or from 1, and respond to an out-of-range page with an empty
+/// page, an error, or the nearest page again. All of these are handled.
 record PageReader(ServiceOperation operation, String parameter) {
     private static final int MOST_PAGES = 10_000;
 

@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/// Recognises a response that says that it is one page of a longer list.
+/// Detects that an HTTP response is only one page of a longer list, from its `Link` header or from
+/// common JSON fields, so that the test client does not mistake the other pages for lost data.
 final class Pagination {
 
     private static final List<String> MORE = List.of("hasNext", "hasMore", "has_more", "has_next");

@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The names in a request, written `$id` or `$(id)`, that a client replaces in each operation.
+/// Finds and substitutes the placeholders in the test client's request templates. They are written
+/// `$id` or `$(id)`, and get new values for each operation.
 public final class Placeholders {
 
     public static final String ID = "id";

@@ -10,7 +10,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A response that sends the client elsewhere.
+/// An HTTP redirect (301, 302, 303, 307 or 308) that the test client received, with its resolved
+/// target. [RedirectPolicy] decides how to handle it.
 record Redirect(int status, URI from, URI to) {
 
     private static final int MOVED = 301;
@@ -69,8 +70,8 @@ record Redirect(int status, URI from, URI to) {
         return List.of(from.getPath().split("/")).equals(List.of(to.getPath().split("/")));
     }
 
-    /// Its target without what differs between writes: segments with a digit or a value of the
-    /// request, and the values of query parameters.
+    /// Normalizes the target by masking the parts that vary between writes: path segments with a
+    /// digit or a request value, and the values of query parameters.
     String route(Collection<String> values) {
         var path =
                 Stream.of(to.getPath().split("/"))

@@ -6,11 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Decides what a redirect means.
+/// Decides how the HTTP test client handles a redirect: follow it, accept it as the acknowledgement
+/// of a write, log in again, or fail.
 ///
-/// A redirect to a login or an error page looks like one to the result of a write. The warm-up
-/// shows that the first successful write can be read, so later ones count only if they take the
-/// same route.
+/// A redirect to a login or error page looks like one to the result of a write. The warm-up proves
+/// that the first successful write can be read, so later writes count only if they are redirected
+/// along the same route.
 final class RedirectPolicy {
 
     private static final List<String> READS = List.of("read", "list", "copy", "balances");
@@ -53,9 +54,9 @@ final class RedirectPolicy {
                 : Step.STOP;
     }
 
-    /// For a status that the client does not list.
+    /// Handles a redirect status that the client's settings do not list.
     ///
-    /// @param what the request, for people
+    /// @param what a description of the request, for messages
     /// @throws RequestException if the outcome is unknown
     Step of(Redirect redirect, String route, DriverArguments request, String what)
             throws RequestException {

@@ -17,8 +17,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
-/// Sends Redis commands over pooled connections. With several hosts, each new connection goes to
-/// the master that the next Sentinel names.
+/// Sends the test client's requests as Redis commands over pooled Jedis connections. With several
+/// hosts, each new connection asks the next Sentinel for the current master.
 final class RedisTransport implements Transport {
 
     private static final int SENTINEL_PORT = 26_379;

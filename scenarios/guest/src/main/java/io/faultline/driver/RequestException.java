@@ -1,6 +1,7 @@
 package io.faultline.driver;
 
-/// A request that did not succeed. Its message is one line.
+/// Thrown when a request of the test client fails. It records the cause, and whether the request
+/// definitely had no effect or has an unknown outcome. Its message is one line.
 final class RequestException extends Exception {
 
     private static final long serialVersionUID = 1;
@@ -46,7 +47,7 @@ final class RequestException extends Exception {
         return isRefused;
     }
 
-    /// The message for a line that is no call line. A quoted response must not look like one.
+    /// Returns the message, escaped so that a quoted response cannot be parsed as a history line.
     String logText() {
         return getMessage().replaceAll("(?i)\\bcall(?=[\\s#:\\d])", "'$0'");
     }

@@ -10,8 +10,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/// The form of the responses that an operation gave while the service was known to work. It tells a
-/// response without ids from one that is something else, such as an error page with status 200.
+/// Learns the structure (type, JSON fields and words) of an operation's responses during the
+/// warm-up. The test client uses it to distinguish a valid response without ids from an unrelated
+/// one, such as an error page with status 200.
 final class ResponseShape {
 
     private static final String ARRAY = "[";

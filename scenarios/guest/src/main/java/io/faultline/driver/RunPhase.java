@@ -5,8 +5,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// The phase of the run, as the simulator announces it in a file of the client. Unlike a clock, the
-/// file is not affected by faults, and a restarted client finds it again.
+/// The phases of a run, as the simulator announces them to the test client through a file on its
+/// host. Unlike a clock, the file is not skewed by faults, and it survives a restart of the client.
 public enum RunPhase {
     WARMUP,
     CHAOS,

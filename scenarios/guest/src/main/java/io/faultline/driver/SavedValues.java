@@ -11,7 +11,8 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The values that a client's set-up requests have saved from their responses, such as a token.
+/// Stores values that the HTTP test client extracts from the responses to its setup requests, such
+/// as a login token, and substitutes them into later requests.
 public final class SavedValues {
     /// In place of a JSONPath, it takes the id of a write from the header of that name.
     public static final String LOCATION = "Location";

@@ -13,8 +13,9 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// The ids that a service assigns to a client's writes. They have no recognisable form, so every id
-/// that was not there at the end of the warm-up counts as the client's.
+/// Tracks ids that the service, rather than the test client, assigns to writes, such as database
+/// keys. They have no recognisable format, so every id that did not exist at the end of the warm-up
+/// counts as the client's.
 final class ServiceIds {
 
     /// Keeps the earlier ids for a restarted client.

@@ -11,7 +11,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// One operation of a service: its request, and where the result is in its response.
+/// One operation that the test client can invoke on the service, such as `write` or `list`: its
+/// transport, its request template, and the JSONPath that extracts the result from a response.
 record ServiceOperation(Transport transport, DriverArguments request, ResponseShape shape) {
 
     ServiceOperation(Transport transport, DriverArguments request) {

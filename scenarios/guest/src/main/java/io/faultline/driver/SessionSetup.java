@@ -4,8 +4,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// The requests that precede a client's operations, such as a registration and a login. They are
-/// repeated when the service answers with status 401.
+/// Runs the setup requests that precede the HTTP test client's operations, such as a registration
+/// and a login. They are repeated when the service responds with status 401.
 final class SessionSetup {
     private final List<DriverArguments> steps;
     private final SavedValues saved;

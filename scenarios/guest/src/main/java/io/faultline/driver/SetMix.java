@@ -12,7 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Writes unique ids, optionally reads each back, and finally lists them on every server.
+/// The set workload of the test client, which detects lost writes: adds unique ids, optionally
+/// reads each back, and finally lists them on every server.
 final class SetMix implements OperationMix {
 
     private final UniqueIds ids;

@@ -17,7 +17,8 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/// Runs each query as one transaction, with the server's JDBC driver and pooled connections.
+/// Sends the test client's requests to PostgreSQL or MariaDB over pooled JDBC connections. Each
+/// query is one transaction, and the SQLSTATE of a failure shows whether it was rolled back.
 final class SqlTransport implements Transport {
 
     /// The classes of SQLSTATE in which the server rejects a statement or its data, as opposed to

@@ -2,7 +2,8 @@ package io.faultline.driver;
 
 import java.util.Optional;
 
-/// The lines by which a client reports its progress to the simulator.
+/// The status lines that the test client prints to standard output, such as `ready`. The simulator
+/// parses them to follow the client's progress.
 public enum StatusLine {
     WAITING("not ready: "),
     MISCONFIGURED("not ready, check the settings: "),

@@ -10,8 +10,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
-/// Elle's list-append transactions, in the JSON of Maelstrom: `[["append", "k", 1], ["r", "k",
-/// null]]`. The response repeats the operations with the lists that were read.
+/// The list-append workload of the test client, as in Jepsen's Elle. Transactions are sent in
+/// Maelstrom's JSON format, `[["append", "k", 1], ["r", "k", null]]`, and the response repeats the
+/// operations with the lists that were read.
 final class TransactionMix implements OperationMix {
 
     private static final int LONGEST_TRANSACTION = 4;

@@ -3,10 +3,11 @@ package io.faultline.driver;
 import java.util.List;
 import java.util.Map;
 
-/// A protocol over which requests are sent.
+/// A protocol (HTTP, SQL, Kafka or Redis) over which the test client sends its requests to the
+/// service under test.
 interface Transport {
 
-    /// The only server of a cluster whose transport finds the member that accepts writes.
+    /// The placeholder server name for a cluster in which the transport finds the primary itself.
     String PRIMARY = "the primary";
 
     /// Where a request can be sent, in the order of failover.
@@ -17,7 +18,7 @@ interface Transport {
 
     /// A successful response.
     ///
-    /// @param account the request and its status, for people
+    /// @param account a human-readable description of the request and its status
     /// @param documents the body of the response, all records of a topic, or the first column of
     ///   all rows; empty if nothing was found
     record Answer(String account, List<String> documents) {}

@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// The keys of a client, such as `orders-k2`, and its ids, such as `orders-k2-17`.
+/// Generates a test client's keys, such as `orders-k2`, and the unique ids that it writes, such as
+/// `orders-k2-17`, and recognises those ids in responses.
 final class UniqueIds {
 
     private static final long RESTART_RANGE = 1_000_000_000;

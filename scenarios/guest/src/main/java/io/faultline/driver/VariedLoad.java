@@ -5,8 +5,8 @@ import io.faultline.client.Pacing;
 import java.time.Duration;
 import java.util.StringJoiner;
 
-/// Applies a load profile to a declared client. The warm-up has no fixed length, so the profile
-/// begins when the client sees the chaos phase begin.
+/// Paces the test client by a generated load profile of idle periods and bursts. The warm-up has no
+/// fixed length, so the profile starts when the client sees the chaos phase begin.
 public final class VariedLoad {
 
     /// The system property from which [Pacing] reads the profile.
@@ -19,7 +19,7 @@ public final class VariedLoad {
         this.profile = profile;
     }
 
-    /// Makes a pause, which is checked for the end of chaos in steps.
+    /// Sleeps in steps, checking after each whether the chaos phase has ended.
     ///
     /// @return whether chaos continues
     boolean awaitUnlessQuiet(Duration pause, Duration step) throws InterruptedException {

@@ -13,7 +13,8 @@ import java.util.Objects;
 import java.util.Properties;
 import java.util.stream.Stream;
 
-/// Formats a broker's storage with Kafka's own tool if it is empty, and starts the broker.
+/// The main class of a real Kafka broker on a simulated host. It formats the storage with Kafka's
+/// own tool if necessary, then starts the broker.
 ///
 /// The tool does not sync all that it writes. A real cluster is formatted long before its first
 /// power failure, so here formatting is made atomic and durable.
@@ -21,7 +22,7 @@ public final class KafkaStarter {
 
     private static final String CLUSTER_ID = "4L6g3nShT-eMCtK--X86sw";
 
-    /// Kafka takes a directory with this file for formatted.
+    /// Kafka considers a directory with this file formatted.
     private static final String META_PROPERTIES = "meta.properties";
 
     /// Exists while the storage is being formatted.

@@ -4,7 +4,8 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 
-/// The directory in which a server keeps its files.
+/// Fsyncs the data directory of a substitute server, and its parent, so that the server's files
+/// survive a simulated power failure.
 public final class DataDirectory {
 
     private DataDirectory() {}

@@ -5,7 +5,9 @@ import java.io.FileOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
-/// The lines by which a substitute tells the checks of a run what it is, and what it cannot do.
+/// The Java stand-ins for native services (PostgreSQL, Redis and RocksDB) that run in a simulation.
+/// Defines the lines that each prints at startup and for an unsupported request, which the checks
+/// of a run look for.
 public enum Substitute {
     POSTGRES("PostgreSQL", "H2"),
     REDIS("Redis", "jedis-mock"),

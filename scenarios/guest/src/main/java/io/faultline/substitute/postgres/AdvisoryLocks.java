@@ -3,7 +3,8 @@ package io.faultline.substitute.postgres;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The exclusive advisory locks of a database. A session may hold the same lock several times.
+/// Implements exclusive advisory locks (`pg_advisory_lock` and its variants) in the PostgreSQL
+/// substitute, at session or transaction level. A session may hold the same lock several times.
 final class AdvisoryLocks {
 
     private record Held(SqlSession session, List<Long> key, boolean endsWithTransaction) {}

@@ -29,8 +29,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 
-/// PostgreSQL's binary representation of values, which pgjdbc uses for numbers, and for most types
-/// once it has executed a statement five times.
+/// Converts between H2 values and the binary format of PostgreSQL's wire protocol, which pgjdbc
+/// uses for numbers, and for most types once it has executed a statement five times.
 final class BinaryFormat {
 
     private static final LocalDateTime EPOCH = LocalDateTime.of(2000, 1, 1, 0, 0);

@@ -2,8 +2,8 @@ package io.faultline.substitute.postgres;
 
 import java.util.function.Predicate;
 
-/// Ends an attempt at a statement that needs a lock of another session. The statement is undone,
-/// and repeated when that session releases its locks.
+/// Thrown in the PostgreSQL substitute when a statement needs a lock that another session holds.
+/// The statement is undone, and retried when that session releases its locks.
 final class Blocked extends RuntimeException {
 
     private final transient Predicate<SqlSession> holder;

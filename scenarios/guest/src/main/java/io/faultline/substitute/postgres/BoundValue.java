@@ -10,7 +10,8 @@ import org.h2.value.ValueVarchar;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
-/// The value of a statement's parameter.
+/// A parameter value of a prepared statement in the PostgreSQL substitute, decoded from the wire
+/// format into an H2 value.
 ///
 /// @param type its type in H2's dialect; empty if the client left the type to the server
 record BoundValue(Value value, String type) {
@@ -49,7 +50,7 @@ record BoundValue(Value value, String type) {
         return new BoundValue(value, type == PgType.TEXT ? "" : type.h2());
     }
 
-    /// The value for a place in a statement that expects a type.
+    /// Adapts an untyped value to the type that the statement expects.
     Value as(TypeInfo expected) {
         if (type.isEmpty() && value instanceof ValueVarchar) {
             return switch (expected.getValueType()) {

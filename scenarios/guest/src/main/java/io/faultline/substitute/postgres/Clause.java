@@ -6,7 +6,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/// A sequence of tokens: a statement, or a part of one. Searches do not look into parentheses.
+/// A SQL statement, or part of one, as a list of tokens, with the keyword searches and edits that
+/// the PostgreSQL substitute uses instead of a full parser. Searches skip parenthesized groups.
 record Clause(List<SqlToken> tokens) {
 
     /// The keywords that can follow a table instead of an alias.

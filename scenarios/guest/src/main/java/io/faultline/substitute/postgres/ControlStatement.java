@@ -11,7 +11,8 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// A statement that controls transactions or settings, and never reaches H2.
+/// Executes transaction and session commands, such as `BEGIN`, `COMMIT`, `SAVEPOINT`, `SET` and
+/// `SHOW`, in the PostgreSQL substitute. They are never passed to its H2 engine as SQL.
 record ControlStatement(SqlSession session, Clause statement) {
 
     static boolean endsTransaction(Clause statement) {
