@@ -62,7 +62,7 @@ record RunPage(
                             .map(RunPage::read)
                     : Optional.empty();
         } catch (IOException | IllegalArgumentException | ClassCastException _) {
-            return Optional.empty(); // It is of another program, or damaged.
+            return Optional.empty(); // Not a Faultline report, or damaged.
         }
     }
 

@@ -42,7 +42,7 @@ final class Strikes {
         private final Trace.Entry begin;
         private final Optional<Set<Impact>> said;
         private final Set<Impact> seen = EnumSet.noneOf(Impact.class);
-        private final Set<PartitionId> cutOff = new HashSet<>(); // asked for members only
+        private final Set<PartitionId> cutOff = new HashSet<>(); // looked up, never iterated
         private int effect = Integer.MAX_VALUE;
         private Optional<Trace.Entry> end = Optional.empty();
 

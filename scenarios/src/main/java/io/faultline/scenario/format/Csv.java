@@ -46,7 +46,7 @@ record Csv(char separator, List<Scalar> header, List<List<Scalar>> rows) {
             try {
                 top = rows(file, text, separator, LOWEST_HEADER);
             } catch (IllegalArgumentException e) {
-                continue; // With this separator it is no CSV.
+                continue; // Not valid CSV with this separator.
             }
             for (int i = 0; i < top.size(); i++) {
                 if (isHeader.test(top.get(i))) {

@@ -134,7 +134,7 @@ record IntervalLog(Inputs inputs, Input input, Optional<TimeUnit> unit, Optional
         try (var reader = new HistogramLogReader(bytes)) {
             return Optional.ofNullable(reader.nextIntervalHistogram());
         } catch (RuntimeException _) {
-            return Optional.empty(); // It has no error of its own for what is cut off.
+            return Optional.empty(); // The library has no specific error for truncation.
         }
     }
 

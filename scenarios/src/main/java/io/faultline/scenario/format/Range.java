@@ -77,7 +77,7 @@ final class Range {
     /// A rule that depends on other settings is given without their values.
     private static Optional<String> rule(String refusal, String name) {
         if (!refusal.matches("(?s).*\\b" + name + "\\b.*")) {
-            return Optional.empty(); // another setting is the matter
+            return Optional.empty(); // the error is about another setting
         }
         var rule =
                 refusal.replaceFirst("(?s)(, but |[;,] got ).*", "")
@@ -98,7 +98,7 @@ final class Range {
                         return Optional.of(values);
                     }
                 } catch (IllegalStateException e) {
-                    return Optional.empty(); // a class of the user's
+                    return Optional.empty(); // a user-defined class
                 }
             }
         }

@@ -178,7 +178,7 @@ record Samples(Inputs inputs, Input input, Optional<TimeUnit> unit, Optional<Str
             try {
                 top = Csv.rows(input.name(), input.text(), separator, TOP);
             } catch (IllegalArgumentException e) {
-                continue; // With this separator it is no CSV.
+                continue; // Not valid CSV with this separator.
             }
             int value = 0;
             while (value < top.size() && top.get(value).stream().noneMatch(Samples::isValue)) {

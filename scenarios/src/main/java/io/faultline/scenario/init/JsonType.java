@@ -68,7 +68,7 @@ record JsonType(
                         && pattern.map(it -> Pattern.compile(it).matcher(text).matches())
                                 .orElse(true);
             } catch (PatternSyntaxException _) {
-                return false; // It uses another dialect.
+                return false; // The pattern is in another regex dialect.
             }
         }
     }

@@ -54,7 +54,7 @@ final class OpenApiDocument {
             var url = list(api.getServers()).findFirst().map(it -> it.getUrl()).orElse("");
             return Optional.ofNullable(new URI(url).getPath()).orElse("");
         } catch (URISyntaxException _) {
-            return ""; // It has variables.
+            return ""; // The URL has variables.
         }
     }
 

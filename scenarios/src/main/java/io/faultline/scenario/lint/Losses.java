@@ -39,7 +39,7 @@ final class Losses {
     static List<Loss> ofCrashes(Scenario scenario) {
         var losses = new ArrayList<Loss>();
         if (!scenario.script().isEmpty() || scenario.budget().isPresent()) {
-            return losses; // An action starts some again, or a budget keeps them from crashing.
+            return losses; // An action may restart nodes, or a budget may prevent crashes.
         }
         var named = new HashSet<Integer>();
         for (int i = 0; i < scenario.faults().size(); i++) {
