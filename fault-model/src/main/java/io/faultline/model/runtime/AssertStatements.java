@@ -23,8 +23,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Enables the `assert` statements of a class, whatever loads it, and has each report its failure
-/// before it throws.
+/// A bytecode transformation that enables the `assert` statements of a class, whichever loader
+/// defines it, and makes each report its failure to the simulator before it throws.
 ///
 /// A statement inside a `try` that catches `AssertionError` is not reported: that is how code finds
 /// out whether assertions are enabled.

@@ -35,10 +35,11 @@ import java.util.jar.Manifest;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
-/// What is in a class path, read and changed once for all programs that begin with it: each of them
-/// loads its classes anew, but they are the same, unless they were built anew.
+/// A JVM-wide cache of the classes on one class path, read and instrumented once for all simulated
+/// processes that use it. Each process still defines its own copies of the classes. Entries are
+/// refreshed when a build replaces their files.
 ///
-/// The real files are read outside of the program, which need not know where they are.
+/// The real files are read outside the simulated program, which never sees their real paths.
 final class ClassCache {
 
     private static final String GUARDED = " guarded";
@@ -61,10 +62,10 @@ final class ClassCache {
     private final Map<String, Changed> classes = new ConcurrentHashMap<>();
     private final Map<URL, Optional<Manifest>> manifests = new ConcurrentHashMap<>();
 
-    /// The jars, and those that they name.
+    /// The jars of the class path, including those added by their manifests.
     private final Set<FileVersion> jars = ConcurrentHashMap.newKeySet();
 
-    /// Classes that programs load by loaders of their own, before and after they were changed.
+    /// Instrumented classes of the programs' own class loaders, by their original bytes.
     private final Map<Content, byte[]> others = new ConcurrentHashMap<>();
 
     /// Created for the first class that is not [#stored].
@@ -80,19 +81,19 @@ final class ClassCache {
     /// Opened for the first guarded class, which a single run never needs.
     private TransformedClasses storedGuards;
 
-    /// A class that can run in virtual time.
+    /// An instrumented class, ready to run in virtual time.
     ///
-    /// @param source where it is, as the program sees it
-    /// @param manifest of its jar
-    /// @param file that it is alone in; none in a jar
+    /// @param source its location, as the program sees it
+    /// @param manifest the manifest of its jar
+    /// @param file its class file; empty if it comes from a jar
     record Changed(
             byte[] bytes,
             CodeSource source,
             Optional<Manifest> manifest,
             Optional<FileVersion> file) {}
 
-    /// A class file as a key. The first JIT compiler has an intrinsic for the CRC, but none for the
-    /// hash code of an array.
+    /// A class file as a map key. C1 has an intrinsic for the CRC, but none for the hash code of an
+    /// array.
     private record Content(byte[] bytes) {
 
         @Override
@@ -129,19 +130,21 @@ final class ClassCache {
         edition(place).filter(it -> it.file().isFile()).ifPresent(jars::add);
     }
 
-    /// Nothing if it is in a jar.
+    /// The current version of a file; empty for an entry of a jar.
     private static Optional<FileVersion> edition(URL place) {
         return place.getProtocol().equals("file")
                 ? Optional.of(FileVersion.of(new File(URI.create(place.toString()))))
                 : Optional.empty();
     }
 
-    /// @param kind who loads them; different for each variant of the transformation
-    /// @param redirect how they are changed for it
-    /// @param assertions which of their `assert` statements are executed
+    /// Returns the cache for a class path and a variant of the instrumentation.
+    ///
+    /// @param kind identifies the variant of the transformation
+    /// @param redirect creates the transformer for that variant
+    /// @param assertions which `assert` statements are executed
     /// @param keepsOriginals whether [#find] returns classes unchanged, for agents to transform
     ///   before they are [#changed]
-    /// @param seen the address that it is told of a file
+    /// @param seen maps a real URL to the URL that the program sees
     static ClassCache of(
             URL[] places,
             String kind,
@@ -190,7 +193,7 @@ final class ClassCache {
         }
     }
 
-    /// The calling program stands still meanwhile, and none of this is a part of it.
+    /// Runs a task outside the simulated program, which is suspended meanwhile.
     private static <T> T outside(Supplier<T> task) {
         var jvm = GuestJvm.here();
         return jvm == null ? task.get() : jvm.outside(task);
@@ -238,7 +241,7 @@ final class ClassCache {
         }
     }
 
-    /// The jar or folder in which a file is.
+    /// The jar or directory that contains a file.
     private static URL root(URL place, String file) throws IOException {
         return place.openConnection() instanceof JarURLConnection jar
                 ? jar.getJarFileURL()
@@ -295,7 +298,7 @@ final class ClassCache {
                 .orElse(type);
     }
 
-    /// Changes a class that the program has got elsewhere.
+    /// Instruments a class that does not come from the class path.
     byte[] changed(byte[] type) {
         return outside(() -> byContent(others, type, this::change));
     }

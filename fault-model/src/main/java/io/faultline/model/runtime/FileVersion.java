@@ -2,7 +2,8 @@ package io.faultline.model.runtime;
 
 import java.io.File;
 
-/// A file as it was when it was read: a build may have written another one since.
+/// The modification time and size of a real file when it was read. Caches use it to detect that a
+/// build has since replaced the file.
 record FileVersion(File file, long written, long size) {
 
     static FileVersion of(File file) {

@@ -25,8 +25,9 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 
-/// The life cycle that all programs share: one start after another, as faults stop and restart
-/// their node.
+/// The base actor for a simulated program, Java or native. It runs any initialisation steps, starts
+/// the program, stops or kills it when faults hit its node, and restarts it afterwards. It also
+/// owns the program's disk, which outlives each process.
 @Entity
 abstract class HostedProcess extends Guest {
     private final NetworkStack network;
@@ -123,7 +124,7 @@ abstract class HostedProcess extends Guest {
         Kronos.after(nanos, Turn.DELIVERY.ofNobody(), () -> this.boot(incarnation));
     }
 
-    /// Starts the program if its node has not crashed since then.
+    /// Starts the program, unless its node has crashed since the start was scheduled.
     public void boot(int incarnation) {
         if (!host().isUp() || host().incarnation() != incarnation) {
             return;
@@ -178,7 +179,7 @@ abstract class HostedProcess extends Guest {
         Kronos.after(0, Turn.DELIVERY.ofNobody(), () -> this.stepSucceeded(start, incarnation));
     }
 
-    /// The program has ended by itself.
+    /// Handles an exit of the program that was not caused by a kill.
     void exited(int code) {
         printed.end();
         // A step that has handled SIGTERM may exit with 0 before its work is done.

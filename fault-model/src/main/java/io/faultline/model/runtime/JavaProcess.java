@@ -18,11 +18,12 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The events of a [ProcessSpec]: one start after the other.
+/// The actor that runs an unmodified Java program ([ProcessSpec]) on a node. Each start is a new
+/// [GuestJvm]. The actor periodically checks the process for stalled threads, deadlocks and hangs.
 @Entity
 class JavaProcess extends HostedProcess implements Upgradable {
 
-    /// How often it is looked whether threads get on.
+    /// The interval between checks for stalled threads, in nanoseconds.
     private static final long PERIOD = 10_000_000_000L;
 
     private ProcessSpec command;
@@ -86,7 +87,7 @@ class JavaProcess extends HostedProcess implements Upgradable {
         Kronos.after(PERIOD, Turn.SAMPLING.ofNobody(), () -> this.look(jvm));
     }
 
-    /// Observes which threads of a start do not get on, if it still runs.
+    /// Records the stalled threads of a process, if it is still running.
     public void look(GuestJvm jvm) {
         if (!jvm.isOver()) {
             var found = host().isPaused() ? new TreeMap<String, String>() : jvm.stuckThreads();

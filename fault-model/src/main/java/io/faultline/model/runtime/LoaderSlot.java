@@ -1,6 +1,7 @@
 package io.faultline.model.runtime;
 
-/// The loader of one program on one host, and the decision whether reusing it pays.
+/// The entry of the [LoaderPool] for one program on one host. It holds the program's class loader
+/// between processes, and suspends reuse with exponential backoff when reuse fails.
 final class LoaderSlot {
 
     /// The successful reuses after which earlier setbacks no longer count.

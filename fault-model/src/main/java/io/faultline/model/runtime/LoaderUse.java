@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What processes have done with one [ProgramLoader], as far as it decides about its reuse.
+/// Tracks how simulated processes have used one pooled [ProgramLoader], such as the classes found
+/// and missed, to decide whether the [LoaderPool] can safely reuse it for the next process.
 final class LoaderUse implements ClassReuse {
 
     /// Missing names accumulate if each process asks for new ones.

@@ -6,8 +6,8 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Optional;
 
-/// How `java` begins a program: by `main` of its class or of one that this extends, with arguments
-/// rather than without, and of a new object if it is not static (JLS 12.1.4).
+/// Finds and invokes a program's `main` method as the `java` launcher does (JLS 12.1.4). The method
+/// may be inherited or an instance method, and one with arguments is preferred.
 record MainMethod(Method method) {
 
     private static final String NAME = "main";
@@ -30,13 +30,13 @@ record MainMethod(Method method) {
                     return Optional.of(method);
                 }
             } catch (NoSuchMethodException e) {
-                // One that it extends may have it.
+                // A superclass may declare it.
             }
         }
         return Optional.empty();
     }
 
-    /// Calls it, and throws what it throws.
+    /// Invokes the method, and rethrows its exception unwrapped.
     void run(Class<?> type, String... arguments) throws ReflectiveOperationException {
         try {
             method.setAccessible(true);

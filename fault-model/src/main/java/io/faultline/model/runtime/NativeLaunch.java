@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// How a Linux program starts and stops.
+/// The commands, stop signal and initial files of a native Linux program in the simulation.
 ///
 /// @param first the command of the first start
-/// @param again that of later starts, which may repair what a crash has left
-/// @param stopSignal what a graceful stop sends
+/// @param again the command of later starts, which may repair what a crash has left
+/// @param stopSignal the signal for a graceful stop
 /// @param template files that the host has besides those in its root
 /// @param defaults the text of read-only files by absolute name, for those that the host lacks
 /// @param before the commands that the first replica runs once, before any replica starts

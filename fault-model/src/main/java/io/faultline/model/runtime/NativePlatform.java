@@ -16,8 +16,8 @@ import io.faultline.supervisor.TracedCall;
 
 import java.time.Duration;
 
-/// A node as the host of one start of a native program. Its steps are events of the program, so
-/// they stall while the node is paused.
+/// Provides one native Linux process with the clock, randomness, sockets and disk of its simulated
+/// node. The steps of its threads are simulation events, so they stall while the node is paused.
 final class NativePlatform implements SimulatedHost {
     private final SupervisedProcess process;
     private final Node node;

@@ -13,7 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A Linux program on a node, which runs under the [Supervisor].
+/// The definition of a native Linux program on a simulated node. The program runs as a real process
+/// under the [Supervisor].
 ///
 /// @param folder the real directory that is the host's root
 /// @param starts as in [ProcessSpec], like `restartAfter`, `stepTime` and `fileSystem`
@@ -32,7 +33,7 @@ public record NativeSpec(
         NodeId firstReplica,
         Map<String, NativeLaunch> versions)
         implements OwnActor {
-    /// One that starts with the run, and is not restarted if it exits.
+    /// Defines a program that starts with the run, and is not restarted if it exits.
     public NativeSpec(NodeId node, NativeLaunch launch, Path folder) {
         this(
                 node,

@@ -28,8 +28,9 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.IntConsumer;
 
-/// A node, as the machine of a program: its clock is that of the node, and the steps of its threads
-/// are events of the guest that the program is, so that they stand still when the node is paused.
+/// Connects the patched JDK of one simulated Java process to its node. It supplies the node's
+/// clock, randomness, sockets and disk, and records the process's output and failures in the trace.
+/// Thread steps are simulation events, so they stall while the node is paused.
 public final class NodePlatform implements Platform {
 
     private final Guest guest;
@@ -48,11 +49,11 @@ public final class NodePlatform implements Platform {
     private final LineBuffer sdk =
             new LineBuffer(line -> Kronos.observe(new AntithesisOutput(line)));
 
-    /// For a program that changes no files.
+    /// Creates a platform without a simulated disk.
     ///
-    /// @param sockets the network of the node
-    /// @param printed gets what the program prints, and whether it is for errors
-    /// @param ended told when the program ends by itself, with its exit code
+    /// @param sockets the node's network stack
+    /// @param printed receives the program's output, and whether it went to standard error
+    /// @param ended receives the exit code when the program exits
     public NodePlatform(
             Guest guest,
             ProcessSpec command,
@@ -62,10 +63,10 @@ public final class NodePlatform implements Platform {
         this(guest, command, sockets, null, printed, ended);
     }
 
-    /// @param sockets the network of the node
-    /// @param disk with the files of the program; null if it sees those of the real machine
-    /// @param printed gets what the program prints, and whether it is for errors
-    /// @param ended told when the program ends by itself, with its exit code
+    /// @param sockets the node's network stack
+    /// @param disk the program's simulated disk; null if it has none
+    /// @param printed receives the program's output, and whether it went to standard error
+    /// @param ended receives the exit code when the program exits
     NodePlatform(
             Guest guest,
             ProcessSpec command,
@@ -95,17 +96,17 @@ public final class NodePlatform implements Platform {
                                 .orElse(null);
         this.chance = Kronos.random("program/" + guest);
         this.order = Kronos.random("threads/" + guest);
-        // A part of a service has no disk, and counts its tasks instead of being slowed.
+        // A library adapter has no disk, and is slowed per task instead of per step.
         this.wakeups =
                 new ThreadWakeups(guest.host(), order, command.stepTime().toNanos(), disk != null);
     }
 
-    /// The program that runs on it.
+    /// The actor of the program.
     public Guest guest() {
         return guest;
     }
 
-    /// The event in which a thread goes on until it waits next.
+    /// The event in which a thread runs until it next blocks.
     private static final class GoesOn extends PostedEvent {
         private final Guest guest;
         private final Step step;

@@ -5,7 +5,8 @@ import io.faultline.model.observation.ProgramObserved.Printed;
 
 import java.util.function.Predicate;
 
-/// Observes what a program prints, line by line.
+/// Splits a simulated program's standard output and standard error into lines, and records each
+/// line in the trace.
 public final class OutputObserver {
 
     private final LineBuffer out;
@@ -15,7 +16,8 @@ public final class OutputObserver {
         this(_ -> false);
     }
 
-    /// @param diversion takes the lines of standard output that are no observations
+    /// @param diversion returns true for lines of standard output that it consumes, which are then
+    ///   not recorded
     OutputObserver(Predicate<String> diversion) {
         out =
                 new LineBuffer(line -> {
@@ -25,12 +27,12 @@ public final class OutputObserver {
                 });
     }
 
-    /// It has printed something.
+    /// Adds a chunk of output.
     public void add(byte[] text, boolean isError) {
         (isError ? err : out).add(text);
     }
 
-    /// It prints nothing more.
+    /// Records any unfinished lines, at the end of the process.
     public void end() {
         out.flush();
         err.flush();

@@ -14,16 +14,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A program on a node, as `java` starts it.
+/// The definition of an unmodified Java program on a simulated node: the equivalent of a `java`
+/// command line, plus the settings for its simulation.
 ///
-/// @param node where it runs; it begins whenever that starts
-/// @param classPath jars and folders
-/// @param main the full name of the class with `main`
+/// @param node the node on which it runs, and with which it restarts
+/// @param classPath jars and directories
+/// @param main the fully qualified name of the main class
 /// @param properties its system properties, besides those that every program has
 /// @param environment its environment variables
-/// @param folder its working directory; none if it has no files
-/// @param starts how long after the beginning of the run it starts at the earliest
-/// @param restartAfter how long after it has ended by itself it is started again, if it is
+/// @param folder the real directory that holds its files; empty if it has none
+/// @param starts the earliest time of its start, from the beginning of the run
+/// @param restartAfter the delay before it is restarted after it exits; empty for no restart
 /// @param preemptEvery the average number of steps after which the scheduler preempts a thread; 0
 ///   for no preemption
 /// @param stepTime the processor time that a thread uses each time it runs until it blocks
@@ -64,7 +65,7 @@ public record ProcessSpec(
         }
     }
 
-    /// One without JVM options, in a run whose end is not known.
+    /// Defines a program without JVM options, in a run whose end is not known.
     public ProcessSpec(
             NodeId node,
             List<Path> classPath,
@@ -97,7 +98,7 @@ public record ProcessSpec(
                 InitSteps.NONE);
     }
 
-    /// One whose threads the seed never interrupts, and whose steps take no time.
+    /// Defines a program whose threads are never preempted, and whose steps take no time.
     public ProcessSpec(
             NodeId node,
             List<Path> classPath,
@@ -122,7 +123,7 @@ public record ProcessSpec(
                 Duration.ZERO);
     }
 
-    /// One of which nothing else is said.
+    /// Defines a program with defaults for all other settings.
     public ProcessSpec(NodeId node, List<Path> classPath, String main, List<String> arguments) {
         this(
                 node,
@@ -153,7 +154,7 @@ public record ProcessSpec(
         return new JavaProcess(name, world, this);
     }
 
-    /// Has all programs check for deadlocks and hangs at the end of a run that was extended.
+    /// Schedules a check for deadlocks and hangs in all programs, at the end of an extended run.
     public static void extendRun(World world, long endNanos) {
         world.nodes().stream()
                 .flatMap(node -> node.residents(JavaProcess.class))

@@ -27,8 +27,9 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Loads the classes of one process at a time (see [LoaderPool]), so that its static fields are its
-/// own, and has them call what is [in the place][Replacements] of the JDK's.
+/// The application class loader of a simulated Java process. It gives each process its own static
+/// fields, and defines classes whose JDK calls are redirected to the simulator's [Replacements].
+/// The [LoaderPool] may reuse it, for one process at a time.
 public final class ProgramLoader extends URLClassLoader implements ClassChanges {
 
     private final ClassCache known;
@@ -46,7 +47,8 @@ public final class ProgramLoader extends URLClassLoader implements ClassChanges 
         registerAsParallelCapable(); // like the JDK's application class loader
     }
 
-    /// Classes of a program, which finds them where its machine has its libraries.
+    /// Creates the loader of an unmodified program, which sees its class path in the host's
+    /// [LibraryDirectory].
     ProgramLoader(ProcessSpec command, Launch launch) {
         var libraries = new LibraryDirectory(command.classPath());
         var places = urls(command.classPath());
@@ -69,11 +71,11 @@ public final class ProgramLoader extends URLClassLoader implements ClassChanges 
                         hasFolder ? libraries::seen : UnaryOperator.identity());
     }
 
-    /// Classes of an actor, which knows that it is in a run.
+    /// Creates the loader of a library adapter, which uses Faultline's API.
     ///
-    /// @param known where the scenario has found the actor; its classes are loaded anew, but those
-    ///   that both have in common
-    /// @param more calls something else than what a class names, if it returns true
+    /// @param known the loader of the adapter. Its classes are loaded again, except for those
+    ///   shared with the simulator
+    /// @param more an additional rewrite of call sites; returns whether it replaced the call
     public ProgramLoader(ClassLoader known, BiPredicate<CodeBuilder, InvokeInstruction> more) {
         super(places(known), new Common(known));
         this.launch = null;
@@ -101,7 +103,7 @@ public final class ProgramLoader extends URLClassLoader implements ClassChanges 
                 .toArray(URL[]::new);
     }
 
-    /// Knows what an actor and the run have in common.
+    /// The parent loader, which supplies the classes that an adapter shares with the simulator.
     private static final class Common extends ClassLoader {
         private static final Pattern NAMES =
                 Pattern.compile("(io\\.faultline|org\\.(assertj|junit|opentest4j))\\..*");
@@ -122,12 +124,12 @@ public final class ProgramLoader extends URLClassLoader implements ClassChanges 
         }
     }
 
-    /// The same places as a loader of the JDK takes them.
+    /// Converts a class path to URLs.
     public static URL[] urls(List<Path> places) {
         return places.stream().map(ProgramLoader::url).toArray(URL[]::new);
     }
 
-    /// Where it looks for classes.
+    /// The class path.
     public List<Path> places() {
         return Arrays.stream(getURLs()).map(url -> Path.of(URI.create(url.toString()))).toList();
     }
@@ -184,7 +186,7 @@ public final class ProgramLoader extends URLClassLoader implements ClassChanges 
         return type;
     }
 
-    /// Defines a package, which may know its version from the jar.
+    /// Defines a package, with the version information of its jar's manifest.
     private void define(String name, ClassCache.Changed type) {
         if (type.manifest().isPresent()) {
             definePackage(name, type.manifest().get(), type.source().getLocation());

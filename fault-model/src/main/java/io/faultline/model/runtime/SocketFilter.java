@@ -5,7 +5,8 @@ import io.faultline.model.history.RequestLog;
 
 import java.util.function.Consumer;
 
-/// Stands between one start of a native program and its host's network.
+/// A proxy between one native process and its host's network stack, which can inspect the process's
+/// traffic, for example to record a database's transactions.
 public interface SocketFilter extends Sockets {
     @FunctionalInterface
     interface Factory {

@@ -17,7 +17,9 @@ import java.util.HashMap;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/// The events of a [NativeSpec].
+/// The actor that runs a native Linux program ([NativeSpec]) on a node. Each start is a real
+/// process under a new [Supervisor]. A graceful stop sends the stop signal, and then `SIGKILL`
+/// after a timeout.
 @Entity
 class SupervisedProcess extends HostedProcess implements Upgradable {
     /// How many nanoseconds a graceful stop may take before the program is killed, as with `docker

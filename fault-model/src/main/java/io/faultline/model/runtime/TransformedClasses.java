@@ -20,10 +20,10 @@ import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 
-/// The results of one transformation of classes, kept in a file so that later JVMs need not repeat
-/// it. A result is found by the content of the original class.
+/// A disk cache of instrumented class files, so that later JVMs need not repeat a transformation.
+/// Each variant of the transformation has one file, keyed by a checksum of the original class.
 ///
-/// The file is replaced atomically and ends with a checksum. One that is damaged or cannot be
+/// The file is replaced atomically and ends with a checksum. A file that is damaged or cannot be
 /// written only costs time.
 public final class TransformedClasses {
 
@@ -59,7 +59,7 @@ public final class TransformedClasses {
         }
     }
 
-    /// The JVM option that has transformed classes stored in a directory.
+    /// Returns the JVM option that enables the cache in a directory.
     ///
     /// @param build identifies the JDK and the code that transforms classes
     public static String option(Path directory, String build) {
@@ -88,7 +88,7 @@ public final class TransformedClasses {
         OPEN.values().forEach(TransformedClasses::save);
     }
 
-    /// The stored result for a class, or else that of the transformation.
+    /// Returns the cached result for a class, or else transforms it.
     synchronized byte[] get(byte[] original, UnaryOperator<byte[]> transformation) {
         if (file == null) {
             return transformation.apply(original);

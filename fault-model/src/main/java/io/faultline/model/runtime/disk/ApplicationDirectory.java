@@ -8,7 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/// Shows the files around a program's class path, read-only and at the same relative positions.
+/// Makes the real files around a simulated program's class path, such as its configuration, visible
+/// to the program, read-only and at the same relative positions.
 ///
 /// The class path is in the [LibraryDirectory], so that is also where the other files of its real
 /// directories appear. The parent of a directory named `lib` is the application's home, and appears
@@ -54,7 +55,7 @@ final class ApplicationDirectory {
         }
     }
 
-    /// Where a file really is; null if its name has nothing to do with the application.
+    /// Returns the real path of a file; null if the name is outside the application's directories.
     ///
     /// @param whole an absolute and normalized name
     String real(String whole) {
@@ -81,7 +82,7 @@ final class ApplicationDirectory {
         return !rest.contains("/.") && isIn(mount.real, FileTree.canonical(mount.real + rest));
     }
 
-    /// What the program calls a real file outside its root.
+    /// Returns the name under which the program sees a real file outside its root.
     String seen(String real) {
         var jvm = GuestJvm.here();
         return jvm == null ? name(real) : jvm.outside(() -> name(real));

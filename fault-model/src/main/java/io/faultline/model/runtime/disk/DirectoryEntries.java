@@ -23,8 +23,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Records a program's directory operations so that they can be undone. What it deletes or replaces
-/// stays in an attic beside its root until the operation is durable.
+/// An undo log for a simulated program's directory operations (create, rename, delete), so that a
+/// power failure can revert those that are not durable. A deleted or replaced file is kept in the
+/// attic, a hidden directory beside the program's root, until the operation is durable.
 final class DirectoryEntries {
 
     private final DirectoryNode root;
@@ -35,7 +36,7 @@ final class DirectoryEntries {
 
     private long atticNames;
 
-    /// What `lstat` says of an entry.
+    /// The result of `lstat` for an entry.
     private record Status(
             Inode inode, int links, boolean isDirectory, Set<PosixFilePermission> permissions) {}
 
@@ -68,7 +69,7 @@ final class DirectoryEntries {
         return path.equals(root.path()) ? root : slot(path).node();
     }
 
-    /// What the [MetadataLog] calls the file or directory at a real path in the root.
+    /// The identity under which the [MetadataLog] knows a file or directory in the root.
     Optional<Object> inode(Path path) {
         return status(path).map(it -> it.isDirectory ? directory(path) : it.inode);
     }

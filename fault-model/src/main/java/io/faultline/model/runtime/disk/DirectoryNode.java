@@ -4,13 +4,14 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 
-/// The identity of a directory, which it keeps when it or one of its ancestors is renamed.
+/// The identity of a directory on the simulated disk, which stays the same when the directory or an
+/// ancestor is renamed. The undo log refers to directories by these nodes instead of by path.
 final class DirectoryNode {
 
     /// A name in a directory.
     record Slot(DirectoryNode directory, String name) {
 
-        /// Where it really is now.
+        /// The current real path.
         Path path() {
             return directory.path().resolve(name);
         }

@@ -11,7 +11,8 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 
-/// Collects a bounded list of the changes that one power failure discards.
+/// Builds the list of changes that one simulated power failure discards, for the [DiskLoss] report.
+/// The list is bounded: for a file with many losses, it keeps the first and the last.
 final class Discarded {
 
     /// How many bytes of a write are quoted.

@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// What one power failure discarded from a host's disk. It is recorded beside the trace, so it has
-/// no influence on the fingerprint.
+/// A report of the unsynced writes and directory operations that one simulated power failure
+/// discarded from a host's disk. It is kept outside the trace, so it does not affect the run's
+/// fingerprint.
 ///
 /// @param crash numbers the power failures of this host, from 1
 /// @param changes directory operations first, then the changes to each file, all in their order;

@@ -5,11 +5,12 @@ import io.faultline.model.runtime.disk.DirectoryNode.Slot;
 import java.util.ArrayList;
 import java.util.List;
 
-/// One atomic directory operation. A new entry comes from the attic of [DirectoryEntries], and a
-/// deleted or replaced one goes there, so every operation is one or two moves.
+/// One atomic create, rename or delete on the simulated disk, in a form that can be undone. Every
+/// operation is one or two moves: a new entry comes from the hidden holding directory of
+/// [DirectoryEntries], and a deleted or replaced entry goes there.
 ///
 /// @param moves a replaced entry first
-/// @param report what to tell the user if it is lost
+/// @param report what to tell the user if the operation is lost
 record EntryChange(List<Move> moves, boolean renamesDirectory, List<DiskLoss.Change> report) {
 
     /// @param inode the [DirectoryNode] of a directory; else a [io.faultline.jdk.Disk.Inode]

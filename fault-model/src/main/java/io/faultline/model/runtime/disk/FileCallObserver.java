@@ -12,7 +12,8 @@ import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/// Adds a host's fsyncs and directory operations to the trace, if the run asks for them.
+/// Records a simulated host's fsyncs and directory operations in the trace, if the scenario enables
+/// the observation of system calls.
 ///
 /// @param names gives the program's name for a real path
 record FileCallObserver(

@@ -4,7 +4,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/// An unsynced change to one file, with what is needed to undo it.
+/// An unsynced write or resize of one file on the simulated disk, with the data needed to undo it
+/// at a power failure.
 ///
 /// @param order its position among all changes on the disk
 /// @param from the first byte that it changes; for a resize, the new length
@@ -12,7 +13,7 @@ import java.util.Optional;
 /// @param size the length of the file before the change
 /// @param before the bytes that it replaced or cut off, perhaps without holes
 /// @param head the first bytes that a write wrote
-/// @param holes those that it wrote into
+/// @param holes the holes that it wrote into
 record FileChange(
         Kind kind,
         long order,

@@ -10,7 +10,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Undoes the changes to one file that a power failure loses, the latest first.
+/// Applies a simulated power failure to one file. It undoes the unsynced changes that do not
+/// survive, latest first, which can leave torn writes, zeros or garbage.
 final class FileRollback {
 
     private static final int BUFFER = 1 << 16;

@@ -5,8 +5,8 @@ import static io.faultline.model.runtime.disk.MappedRegion.PAGE;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/// The blocks of a file that have no space on the disk yet. The real file system cannot be asked,
-/// because its answer differs between machines.
+/// Tracks the holes of a sparse file on the simulated disk: the blocks that have no space allocated
+/// yet. The real file system cannot be asked, because its answer differs between machines.
 final class Holes {
 
     /// From the first block of each hole to the block after it.

@@ -9,8 +9,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The disks of a run's programs, seen from outside the simulation: what power failures discarded,
-/// and copies of their files. Looking at them does not change the run.
+/// The registry of the simulated disks in a run. It gives reports access to the changes that power
+/// failures discarded, and to copies of each host's files. Reading them does not change the run.
 public final class HostDisks {
 
     private final Map<String, Path> roots = new HashMap<>(); // looked up, never iterated
@@ -76,7 +76,7 @@ public final class HostDisks {
         TreeCopy.copy(roots.get(host), to);
     }
 
-    /// Has a host's files copied to `before` and `after` in a directory when its power fails.
+    /// Requests copies of a host's files, in `before` and `after`, around one power failure.
     ///
     /// @param crash as in [DiskLoss]
     public void copyAround(String host, int crash, Path to) {

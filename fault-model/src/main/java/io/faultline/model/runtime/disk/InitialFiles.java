@@ -11,14 +11,15 @@ import java.nio.file.attribute.BasicFileAttributeView;
 import java.nio.file.attribute.FileTime;
 import java.util.concurrent.TimeUnit;
 
-/// The files that a machine has when it is new.
+/// A snapshot of a simulated host's files before its program first starts. It is restored when a
+/// fault wipes the disk.
 final class InitialFiles {
 
     private final Path root;
     private final Path copy;
 
-    /// @param root of the files, as they are now
-    /// @param copy a folder that there is not yet
+    /// @param root the directory to snapshot
+    /// @param copy the directory for the snapshot, which must not exist yet
     InitialFiles(Path root, Path copy) {
         this.root = root;
         this.copy = copy;
@@ -26,7 +27,7 @@ final class InitialFiles {
         copy(root, copy);
     }
 
-    /// They are as old as the run, whenever the real ones were made.
+    /// Sets all modification times to the default start date, so that runs are reproducible.
     private static void makeOld(Path root) {
         var beginning = FileTime.from(Platform.BEGINNING, TimeUnit.NANOSECONDS);
         try (var all = Files.walk(root)) {
@@ -40,7 +41,7 @@ final class InitialFiles {
         }
     }
 
-    /// The machine is replaced by a new one.
+    /// Resets the root to the snapshot.
     void restore() {
         FileTree.empty(root);
         copy(copy, root);

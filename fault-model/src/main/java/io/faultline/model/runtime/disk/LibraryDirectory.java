@@ -10,18 +10,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The folder in which a program finds its class path: the same one on each machine, wherever the
-/// jars really are.
+/// The virtual directory `/usr/share/java`, in which a simulated program sees its class path. It
+/// maps names to and from the real locations, so that a run does not depend on where the jars are.
 public final class LibraryDirectory {
 
     private static final String NAME = "/usr/share/java/";
     private static final String JAR = ".jar";
     private static final String FILE = "file:";
 
-    /// Where the jars and folders are by whose names it finds them, in their order.
+    /// The real path of each class path entry, by its virtual name, in class path order.
     private final Map<String, String> places = new LinkedHashMap<>();
 
-    /// Where jars are: a jar may name others that are beside or below it.
+    /// The real directories of the jars, whose manifests may name other jars in or below them.
     private final List<String> folders;
 
     private final ClassPathJars jars;
@@ -49,12 +49,12 @@ public final class LibraryDirectory {
         return jars.contains(real);
     }
 
-    /// What `java.class.path` says.
+    /// The value of `java.class.path`.
     public String classPath() {
         return NAME + String.join(":" + NAME, places.keySet());
     }
 
-    /// The same for a loader of classes.
+    /// The virtual class path as URLs.
     public URL[] urls() {
         return places.entrySet().stream()
                 .map(it -> url(NAME + it.getKey(), Files.isDirectory(Path.of(it.getValue()))))
@@ -69,10 +69,10 @@ public final class LibraryDirectory {
         }
     }
 
-    /// Where something really is that the program finds here.
+    /// Returns the real path for a name in this directory.
     ///
-    /// @param whole its absolute name
-    /// @return null if there is nothing
+    /// @param whole the absolute virtual name
+    /// @return null if there is no such file
     String real(String whole) {
         if (!whole.startsWith(NAME)) {
             return null;
@@ -90,7 +90,7 @@ public final class LibraryDirectory {
                 .orElse(null);
     }
 
-    /// What the program calls something that is really elsewhere.
+    /// Returns the URL under which the program sees a real URL.
     public URL seen(URL real) {
         var text = real.toString();
         int begin = text.indexOf(FILE);

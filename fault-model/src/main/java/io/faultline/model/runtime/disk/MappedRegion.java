@@ -5,8 +5,8 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
-/// A memory-mapped part of a file. Stores to memory are invisible to the disk, so this keeps the
-/// pages as they were when it last looked, and compares.
+/// A memory-mapped part of a file on the simulated disk. Stores to memory make no system call, so
+/// this class finds dirty pages by comparing the file with a shadow copy.
 final class MappedRegion {
 
     static final int PAGE = 4096;
@@ -81,7 +81,7 @@ final class MappedRegion {
                 });
     }
 
-    /// Goes through the pages in a range but those that are empty, and were so.
+    /// Visits the pages in a range, skipping holes that have no shadow copy.
     private void look(long first, long limit, BiConsumer<Long, byte[]> visitor) {
         long end = Math.ceilDiv(Math.min(limit, file.size()), PAGE);
         for (long page = next(first / PAGE); page < end; page = next(page + READ)) {

@@ -2,7 +2,8 @@ package io.faultline.model.runtime.disk;
 
 import io.faultline.kernel.random.RandomStream;
 
-/// What one power failure has decided for the whole disk.
+/// The random decisions of one simulated power failure that apply to the whole disk, and which the
+/// rollback of each file must respect.
 ///
 /// @param losesAll whether everything unsynced is lost
 /// @param firstLost the order of the first change that the [MetadataLog] has lost. No later change

@@ -32,19 +32,20 @@ import java.util.TreeMap;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 
-/// The disk of a program's machine. Its files are real ones, of which only the program's machine
-/// knows that some of what is in them would not survive a power cut.
+/// The simulated disk of a program's host. The program writes to real files, while this class
+/// tracks which changes are not yet durable, and undoes a random part of them at a power failure.
+/// It also simulates fsync latency, I/O errors and a full disk.
 ///
 /// [UnsyncedWrites] tracks the data of each file, and [MetadataLog] the directory operations.
 /// [Writeback] makes both durable without an fsync.
 public final class ProgramDisk implements Disk {
 
-    /// What it takes to force a file, in nanoseconds, and each byte that is to be written.
+    /// The duration of an fsync in nanoseconds: a fixed part, and a part for each dirty byte.
     private static final long FORCE = 1_000_000;
 
     private static final long BYTE = 2;
 
-    /// How many files stay open that have nothing to lose.
+    /// The number of tracked files at which those without unsynced changes are closed.
     private static final int OPEN = 64;
 
     private final Guest guest;
@@ -65,7 +66,7 @@ public final class ProgramDisk implements Disk {
     private List<Path> application = List.of();
     private int crashes;
 
-    /// In the order in which they were changed first.
+    /// The page cache, in the order of each file's first change.
     private final Map<Inode, UnsyncedWrites> files = new LinkedHashMap<>();
 
     /// Looked up, never iterated.
@@ -81,7 +82,7 @@ public final class ProgramDisk implements Disk {
     /// Counts how often the page cache was dropped. An fsync ends with the cache it began in.
     private int generation;
 
-    /// @param root a real folder, which holds the files of the program
+    /// @param root the real directory that holds the program's files
     public ProgramDisk(Guest guest, Path root, HostDisks disks) {
         this.guest = guest;
         this.disks = disks;
@@ -111,12 +112,12 @@ public final class ProgramDisk implements Disk {
         }
     }
 
-    /// Has the next start see the directories that hold its class path.
+    /// Shows the next process the directories that hold its class path.
     public void showApplication(List<Path> directories) {
         application = directories;
     }
 
-    /// Its files, for a process that starts now.
+    /// Returns the file system view for a process that starts now.
     ///
     /// @param defaults the text of read-only files by absolute name, for those that the root lacks
     public Folder folder(List<Path> classPath, Map<String, String> defaults) {
@@ -275,8 +276,7 @@ public final class ProgramDisk implements Disk {
         return guest.host().storage().isFailing();
     }
 
-    /// What has been written since the machine has power is in its memory, and can be read from
-    /// there.
+    /// A file in the page cache can be read even while the disk is failing.
     @Override
     public int read(Inode file, String path) {
         return files.containsKey(file) || !isOwn(path) || guest.host().storage().tryTransfer()
@@ -284,7 +284,7 @@ public final class ProgramDisk implements Disk {
                 : -Errno.EIO;
     }
 
-    /// Whether a file is one of the program, and no library.
+    /// Whether a file is in the program's root, unlike a library.
     private boolean isOwn(String path) {
         try {
             return Path.of(path).toRealPath().startsWith(root);
@@ -456,7 +456,7 @@ public final class ProgramDisk implements Disk {
         Simulation.current("a disk").post(new Stored(guest, end));
     }
 
-    /// The event in which something has been stored.
+    /// The event that completes a disk operation.
     private static final class Stored extends PostedEvent {
         private final Guest guest;
         private final Runnable end;
@@ -491,7 +491,7 @@ public final class ProgramDisk implements Disk {
         generation++;
     }
 
-    /// The machine is shut down, which writes back the dirty pages, if the disk works.
+    /// Performs a clean shutdown, which writes back the dirty pages if the disk works.
     public void store() {
         files.values().forEach(writeback::write);
         log.storeUntil(Long.MAX_VALUE);
@@ -500,7 +500,7 @@ public final class ProgramDisk implements Disk {
         dropCache();
     }
 
-    /// It is replaced by a new one.
+    /// Replaces the disk with a new one that has only the initial files.
     public void renew() {
         log.storeUntil(Long.MAX_VALUE);
         dropCache();
@@ -508,7 +508,7 @@ public final class ProgramDisk implements Disk {
         first.restore();
     }
 
-    /// The machine has lost its power, and the disk a part of what was not on it yet, or all.
+    /// Simulates a power failure, which loses some or all of the unsynced changes.
     public void powerOff() {
         long now = Kronos.currentTime();
         var host = guest.host().id().name();

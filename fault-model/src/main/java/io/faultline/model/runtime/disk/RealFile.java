@@ -8,7 +8,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 
-/// The real file behind a file of a program, open for the simulated disk to read and change.
+/// A handle through which the simulated disk reads and modifies the real file behind a program's
+/// file, regardless of its permissions.
 final class RealFile {
 
     /// Not a channel, which would close when a thread that was interrupted writes to a stream.
@@ -21,7 +22,7 @@ final class RealFile {
         T open() throws IOException;
     }
 
-    /// @param path by which it can be opened now
+    /// @param path a path by which the file can be opened now
     RealFile(String path) {
         file = open(Path.of(path), () -> new RandomAccessFile(path, "rw"));
     }
@@ -44,9 +45,9 @@ final class RealFile {
         }
     }
 
-    /// Has [#nextData] skip holes from now on.
+    /// Makes [#nextData] skip holes from now on.
     ///
-    /// @param path by which it can be opened now
+    /// @param path a path by which the file can be opened now
     void findHoles(String path) {
         if (holes == null) {
             holes = open(Path.of(path), () -> new SparseFile(path));
@@ -87,7 +88,7 @@ final class RealFile {
         write(bytes, skipped, bytes.length, to);
     }
 
-    /// The same, up to an index.
+    /// Writes the bytes from index `skipped` up to `end`, beginning at `to`.
     void write(byte[] bytes, int skipped, int end, long to) {
         try {
             file.seek(to);
@@ -97,7 +98,7 @@ final class RealFile {
         }
     }
 
-    /// Cuts it off, or extends it with a hole.
+    /// Truncates the file, or extends it with a hole.
     void setSize(long size) {
         try {
             if (size != size()) { // The modification time would change all the same.

@@ -16,9 +16,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// The root of a program's files. Beside what is in it, the program finds the JDK and all that
-/// classes are loaded from, where they really are: its own, and those of this program, which the
-/// JVM may need at any time.
+/// Maps a simulated program's paths to real paths, like a chroot: `/` is the program's own real
+/// directory. The JDK, the program's class path and Faultline's class path stay visible, because
+/// the JVM may load classes from them at any time.
 public final class RootDirectory implements Folder {
 
     private static final String ROOT = "/";
@@ -37,7 +37,7 @@ public final class RootDirectory implements Folder {
 
     private final String root;
 
-    /// Folders that it finds whole.
+    /// The real directories that are visible at their own paths.
     private final List<String> shared = new ArrayList<>(List.of(NULL_DEVICE));
 
     private final LibraryDirectory libraries;
@@ -51,7 +51,7 @@ public final class RootDirectory implements Folder {
     /// Without symbolic links in the root, resolving a name needs no system call.
     private boolean mayHaveLinks;
 
-    /// @param root where it really is
+    /// @param root the real directory
     public RootDirectory(String root, List<Path> classPath) {
         this.root = FileTree.canonical(root);
         this.libraries = new LibraryDirectory(classPath);

@@ -7,8 +7,9 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 
-/// Knows where a file of Linux has data: the rest was never written, and is empty. Programs reserve
-/// many times what they need for files that they have in memory, and Java cannot ask for this.
+/// Finds the data in a real sparse file with `lseek(SEEK_DATA)`, for which Java has no API.
+/// Programs often map files far larger than their content, and the simulated disk must skip the
+/// holes.
 final class SparseFile implements AutoCloseable {
 
     private static final int SEEK_DATA = 3;
@@ -32,7 +33,7 @@ final class SparseFile implements AutoCloseable {
 
     private final int descriptor;
 
-    /// @param path of a file that can be read
+    /// @param path a readable file
     SparseFile(String path) {
         try (var arena = Arena.ofConfined()) {
             descriptor = open(arena.allocateFrom(path));
@@ -57,7 +58,7 @@ final class SparseFile implements AutoCloseable {
         }
     }
 
-    /// The first place with data that is not before another; behind all places if there is none.
+    /// The first offset with data at or after `from`; [Long#MAX_VALUE] if there is none.
     long nextData(long from) {
         try {
             long found = (long) LSEEK.invokeExact(descriptor, from, SEEK_DATA);

@@ -16,7 +16,7 @@ sealed interface SurvivingSectors {
     /// The order of the first change that the sector with a given byte has lost.
     long firstLost(long position);
 
-    /// The same for the length of the file.
+    /// The first change that the length of the file has lost.
     InOrder length();
 
     /// @param changes the unsynced changes to the file's data, in order
@@ -46,7 +46,7 @@ sealed interface SurvivingSectors {
 
     /// Writeback went in the order of the writes, and stopped in one of them.
     ///
-    /// @param order that of the write
+    /// @param order the order of that write
     /// @param border where it is torn; 0 if all of it is lost
     record InOrder(long order, long border) implements SurvivingSectors {
 

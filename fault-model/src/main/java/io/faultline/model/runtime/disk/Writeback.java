@@ -8,7 +8,8 @@ import io.faultline.model.cluster.Node;
 import java.util.Collection;
 import java.util.function.Consumer;
 
-/// Writes changes to the disk without an fsync, once they have expired.
+/// Simulates the kernel's background writeback, which makes changes durable without an fsync once
+/// they are 30 seconds old.
 ///
 /// On a healthy disk only a power failure can tell when that happened, so this catches up during
 /// file calls and needs no events. While the disk reports errors, it runs on time.

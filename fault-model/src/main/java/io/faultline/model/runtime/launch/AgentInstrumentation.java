@@ -20,8 +20,9 @@ import java.util.function.Consumer;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
-/// The `Instrumentation` of one agent. Its transformers see the classes that the process loads
-/// afterwards. A class that is already loaded, or belongs to the shared JDK, is not modifiable.
+/// The `Instrumentation` given to one Java agent of a simulated process. Its transformers see the
+/// classes that the process loads afterwards. A class that is already loaded, or belongs to the
+/// shared JDK, is not modifiable.
 final class AgentInstrumentation implements Instrumentation {
 
     /// Where a program sees the agent's jar.

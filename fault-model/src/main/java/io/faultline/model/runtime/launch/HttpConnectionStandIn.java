@@ -18,8 +18,9 @@ import java.net.Proxy;
 import java.net.URL;
 import java.net.URLStreamHandler;
 
-/// A subclass of the JDK's connection to `http:` URLs, which agents transform instead of that
-/// shared class. Their process then opens such URLs with the result.
+/// Generates a subclass of the JDK's `HttpURLConnection` for Java agents to instrument, since the
+/// JDK's own class is shared by all simulated processes. The agents' process then opens `http:`
+/// URLs with the instrumented subclass.
 final class HttpConnectionStandIn {
 
     static final String PACKAGE = "sun.net.www.protocol.http";

@@ -13,7 +13,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Sorts JVM options into those that are applied, ignored with a reason, or refused with a remedy.
+/// Parses a simulated program's JVM options. Each option is applied, ignored with a reason, or
+/// rejected with a suggested remedy.
 final class JvmOptionParser {
 
     private static final String ALL_UNNAMED = "ALL-UNNAMED";

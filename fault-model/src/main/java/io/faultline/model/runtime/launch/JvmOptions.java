@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// The effect of a program's JVM options.
+/// The parsed JVM options of a simulated Java program.
 ///
 /// @param arguments all options, each as one word
 /// @param properties from `-D`

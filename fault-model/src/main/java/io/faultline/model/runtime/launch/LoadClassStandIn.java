@@ -14,8 +14,9 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 
-/// A class loader that agents transform instead of `java.lang.ClassLoader`, which all processes
-/// share. The result wraps `loadClass` of every loader in their process.
+/// Generates a class loader class for Java agents to instrument instead of `java.lang.ClassLoader`,
+/// which all simulated processes share. The instrumented method then wraps `loadClass` of every
+/// loader in the agents' process.
 ///
 /// Agents such as OpenTelemetry's depend on that to inject their helper classes.
 final class LoadClassStandIn {

@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// One start of a program with a [LaunchSpec].
+/// Applies a [LaunchSpec] to one simulated Java process: it starts the agents, and gives the
+/// patched JDK the JVM arguments, the start date and the means to run subprocesses.
 public final class ProcessLaunch implements Launch {
 
     private final LaunchSpec spec;

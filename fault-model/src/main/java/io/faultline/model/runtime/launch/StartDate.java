@@ -6,7 +6,7 @@ import io.faultline.model.World;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 
-/// What the clocks of all hosts show when a run begins.
+/// The wall-clock date at which a run begins, shared by the clocks of all simulated hosts.
 public final class StartDate {
 
     private long epochNanos = Platform.BEGINNING;

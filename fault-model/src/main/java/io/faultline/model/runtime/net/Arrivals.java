@@ -11,7 +11,8 @@ import java.util.Comparator;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// What has arrived on a node since that was last observed, by kind and sender.
+/// Accumulates the count and latency of the packets that a node receives, by kind and sender, so
+/// that the trace gets one summary per second instead of one event per packet.
 final class Arrivals {
 
     private final NodeId node;
@@ -31,7 +32,7 @@ final class Arrivals {
         this.node = node;
     }
 
-    /// @return whether it is the first
+    /// Counts a packet, and returns whether it is the first since the last summary.
     boolean add(Envelope envelope) {
         boolean isFirst = sums.isEmpty();
         var from = envelope.from();

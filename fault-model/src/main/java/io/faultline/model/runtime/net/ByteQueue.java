@@ -2,7 +2,7 @@ package io.faultline.model.runtime.net;
 
 import java.util.ArrayDeque;
 
-/// Bytes that come out in the order in which they went in.
+/// A FIFO queue of bytes, stored in chunks, for the send and receive buffers of simulated TCP.
 final class ByteQueue {
 
     private final ArrayDeque<byte[]> chunks = new ArrayDeque<>();
@@ -21,9 +21,9 @@ final class ByteQueue {
         }
     }
 
-    /// Takes out as many bytes as there are, but no more than `length`.
+    /// Removes up to `length` bytes.
     ///
-    /// @return how many
+    /// @return the number of bytes removed
     int read(byte[] to, int offset, int length) {
         int read = 0;
         while (read < length && size > 0) {
@@ -41,7 +41,7 @@ final class ByteQueue {
         return read;
     }
 
-    /// Takes out exactly so many bytes.
+    /// Removes exactly `count` bytes.
     byte[] take(int count) {
         if (position == 0 && chunks.getFirst().length == count) {
             size -= count;

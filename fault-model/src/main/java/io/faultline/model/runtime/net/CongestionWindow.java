@@ -1,8 +1,7 @@
 package io.faultline.model.runtime.net;
 
-/// How much one end of a connection may have on its way before it hears that something has arrived:
-/// slow start, congestion avoidance and recovery (RFC 5681), with ten segments at the start (RFC
-/// 6928).
+/// The congestion control of a simulated TCP sender: slow start, congestion avoidance and loss
+/// recovery (RFC 5681), with an initial window of ten segments (RFC 6928).
 final class CongestionWindow {
 
     private static final int INITIAL = 10;
@@ -22,10 +21,10 @@ final class CongestionWindow {
         return bytes;
     }
 
-    /// More has arrived.
+    /// Grows the window for newly acknowledged data.
     ///
-    /// @param until up to where
-    /// @param count how many bytes that is
+    /// @param until the acknowledged sequence number
+    /// @param count the number of newly acknowledged bytes
     void arrived(long until, long count) {
         if (bytes < threshold) {
             bytes += Math.min(count, segment);
@@ -34,11 +33,11 @@ final class CongestionWindow {
         }
     }
 
-    /// Something is lost. What else is lost of what was on its way by then, does not count.
+    /// Shrinks the window after a loss, at most once for the data that is in flight.
     ///
-    /// @param place where that was
-    /// @param inFlight how many bytes were on their way
-    /// @param sent the end of what was sent
+    /// @param place the sequence number of the lost segment
+    /// @param inFlight the number of bytes in flight
+    /// @param sent the next sequence number to send
     void lost(long place, long inFlight, long sent) {
         if (place >= recovered) {
             halve(inFlight);
@@ -47,7 +46,7 @@ final class CongestionWindow {
         }
     }
 
-    /// Nothing has arrived for a long time.
+    /// Returns to slow start after a retransmission timeout.
     void timedOut(long inFlight, long sent) {
         halve(inFlight);
         bytes = segment;

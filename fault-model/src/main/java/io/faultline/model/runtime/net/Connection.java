@@ -14,27 +14,28 @@ import io.faultline.model.network.SocketMessage.Flag;
 import io.faultline.model.network.SocketMessage.Segment;
 import io.faultline.model.runtime.net.Options.Option;
 
-/// One end of a TCP connection (RFC 9293). It outlives the socket of the program until the other
-/// end has everything.
+/// The state machine of one end of a simulated TCP connection (RFC 9293): handshake, delayed
+/// acknowledgements, keepalive, close and reset. [Sender] and [Receiver] handle the data. The
+/// connection outlives the program's socket until the peer has acknowledged everything.
 final class Connection implements Ports.Holder {
 
-    /// Until when an answer to SYN has to come: six repetitions, `tcp_syn_retries` of Linux.
+    /// The timeout for a SYN: six retries, Linux's `tcp_syn_retries`.
     static final long PATIENCE_OF_CLIENTS = 127_000_000_000L;
 
-    /// The same for the answer to that: five repetitions, `tcp_synack_retries`.
+    /// The timeout for a SYN-ACK: five retries, `tcp_synack_retries`.
     static final long PATIENCE_OF_SERVERS = 63_000_000_000L;
 
-    /// How long a connection is remembered that is over, and how long one waits for the end of the
-    /// other direction that no program waits for: `tcp_fin_timeout`.
+    /// The duration of TIME_WAIT, and how long an orphaned connection waits for the peer's FIN:
+    /// `tcp_fin_timeout`.
     static final long MEMORY = 60_000_000_000L;
 
     /// How long `connect` takes to fail if no host has the address: three ARP requests.
     private static final long ARP_TIMEOUT = 3_000_000_000L;
 
-    /// How long an acknowledgement may wait for data that take it along (RFC 1122, 4.2.3.2).
+    /// The timeout of a delayed acknowledgement (RFC 1122, 4.2.3.2).
     private static final long DELAY = 40_000_000;
 
-    /// So many segments at the start are acknowledged at once.
+    /// The number of initial segments that are acknowledged without delay.
     private static final int AT_ONCE = 16;
 
     /// The least time between two responses to invalid segments: `tcp_invalid_ratelimit`.
@@ -48,7 +49,7 @@ final class Connection implements Ports.Holder {
         CONNECTING,
         ACCEPTING,
         OPEN,
-        /// Both directions have ended, this one first.
+        /// Both directions are closed, this one first.
         TIME_WAIT,
         OVER
     }
@@ -116,7 +117,7 @@ final class Connection implements Ports.Holder {
         return options;
     }
 
-    /// Has the socket of the program told when anything is different.
+    /// Sets the callback that notifies the socket of state changes.
     void tell(Runnable changed) {
         this.changed = changed;
     }
@@ -126,7 +127,7 @@ final class Connection implements Ports.Holder {
         sender.open();
     }
 
-    /// Answers a SYN that came for a listener.
+    /// Responds to a SYN that arrived for a listener.
     void accept(Segment syn, Listener listener) {
         this.listener = listener;
         state = State.ACCEPTING;
@@ -159,13 +160,13 @@ final class Connection implements Ports.Holder {
                 && segment.sequence() > receiver.next();
     }
 
-    // What the program does.
+    // Calls from the socket.
 
     int available() {
         return receiver.available();
     }
 
-    /// Whether the other end has said that nothing more comes.
+    /// Whether the peer's FIN has arrived.
     boolean hasEnded() {
         return receiver.hasEnded();
     }
@@ -185,14 +186,14 @@ final class Connection implements Ports.Holder {
         return error;
     }
 
-    /// Why it is over; said once.
+    /// Returns and clears the pending error.
     int takeError() {
         int taken = error;
         error = 0;
         return taken;
     }
 
-    /// @return how many bytes there were, up to `length`
+    /// @return the number of bytes read
     int read(byte[] to, int offset, int length) {
         int read = receiver.read(to, offset, length);
         if (state == State.OPEN
@@ -203,7 +204,7 @@ final class Connection implements Ports.Holder {
         return read;
     }
 
-    /// @return how many bytes there was room for
+    /// @return the number of bytes that fitted into the send buffer
     int write(byte[] from, int offset, int length) {
         int count = (int) Math.min(length, room() - sender.held());
         if (count <= 0) {
@@ -246,12 +247,12 @@ final class Connection implements Ports.Holder {
         }
     }
 
-    /// Whether small segments need not wait for an acknowledgement of those before them.
+    /// Whether Nagle's algorithm is bypassed.
     boolean sendsAtOnce() {
         return options.has(Option.TCP_NODELAY) || sender.hasEnded();
     }
 
-    /// The program sends no more.
+    /// Shuts down the sending direction.
     void end() {
         if (!sender.hasEnded() && !isOver()) {
             endedFirst = !receiver.hasEnded();
@@ -259,9 +260,9 @@ final class Connection implements Ports.Holder {
         }
     }
 
-    /// The program has closed its socket, or has ended.
+    /// Orphans the connection, because the program has closed its socket or has exited.
     ///
-    /// @param atOnce whether what has not been sent is given up
+    /// @param atOnce whether to reset the connection and discard unsent data
     void close(boolean atOnce) {
         changed = () -> {};
         isOrphan = true;
@@ -278,7 +279,7 @@ final class Connection implements Ports.Holder {
         }
     }
 
-    /// Breaks it off, and says so.
+    /// Sends a reset and closes the connection.
     void reset() {
         send(sender.next(), Flag.RST, NO_BYTES);
         over();
@@ -290,7 +291,7 @@ final class Connection implements Ports.Holder {
         takeReset();
     }
 
-    // What the other end does.
+    // Incoming segments.
 
     void receive(Segment segment) {
         if (state == State.OVER) {
@@ -366,7 +367,7 @@ final class Connection implements Ports.Holder {
         }
     }
 
-    /// The other end has heard that this one takes part.
+    /// Completes the handshake if the segment acknowledges this end's SYN.
     private boolean establish(Segment segment) {
         if (segment.acknowledged() != sender.next() || listener != null && listener.isFull()) {
             return false;
@@ -420,7 +421,8 @@ final class Connection implements Ports.Holder {
         }
     }
 
-    /// Both directions have ended. The side that ended first remembers that for a while.
+    /// Closes the connection once both directions have ended. The end that closed first enters
+    /// TIME_WAIT.
     private void forgetIfDone() {
         if (state != State.OPEN || !sender.isDone()) {
             return;
@@ -448,14 +450,14 @@ final class Connection implements Ports.Holder {
         over();
     }
 
-    /// Nothing is left of it but what the program has not read.
+    /// Closes the connection. The program can still read the data that has arrived.
     void over() {
         state = State.OVER;
         stack.forget(this);
         changed.run();
     }
 
-    // What it sends, and when.
+    // Outgoing segments and timers.
 
     void send(long sequence, Flag flag, byte[] bytes) {
         boolean acknowledges = receiver.next() >= 0;
@@ -491,12 +493,12 @@ final class Connection implements Ports.Holder {
         }
     }
 
-    /// Asks whether the other end is there, and how much it takes: by a byte that it has got.
+    /// Sends a keepalive or zero-window probe, which has an already acknowledged sequence number.
     void probe() {
         send(sender.acknowledged() - 1, Flag.NONE, NO_BYTES);
     }
 
-    /// Has it look at the clock again at a time, or earlier.
+    /// Ensures that the connection's timer fires no later than the given time.
     void wakeAt(long time) {
         if (time < wake) {
             wake = time;
@@ -504,7 +506,7 @@ final class Connection implements Ports.Holder {
         }
     }
 
-    /// The program wants something else of it from now on.
+    /// Applies changed socket options.
     void optionsChanged() {
         if (state == State.OPEN) {
             wakeAt(probeAt());
@@ -525,7 +527,7 @@ final class Connection implements Ports.Holder {
                         : lastProbe + SECOND * options.get(Option.TCP_KEEPINTVL));
     }
 
-    /// A time has come for which it wanted to be woken.
+    /// Handles the timers that are due.
     void awake(long time) {
         if (state == State.OVER || time != wake) {
             return;
@@ -567,7 +569,7 @@ final class Connection implements Ports.Holder {
         };
     }
 
-    // Its port.
+    // Port ownership.
 
     @Override
     public boolean reserves() {

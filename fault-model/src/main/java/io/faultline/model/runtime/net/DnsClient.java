@@ -4,7 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
 
-/// The faults that affect the DNS queries of one host.
+/// The DNS fault state of one simulated host: the active failures and delays that apply to its
+/// programs' lookups.
 public final class DnsClient {
 
     private final List<Runnable> failures = new ArrayList<>();

@@ -7,7 +7,7 @@ import io.faultline.model.network.SocketMessage.Segment;
 
 import java.util.Optional;
 
-/// Identifies a TCP connection, from the view of one of its hosts.
+/// Identifies a simulated TCP connection by its local and remote address, as seen from one host.
 public record Flow(Address local, Address remote) {
 
     /// Returns the connection of a TCP segment that a host sends or receives.

@@ -4,7 +4,8 @@ import io.faultline.jdk.Address;
 
 import java.util.ArrayDeque;
 
-/// Connections that a program has not accepted yet.
+/// The accept queue of a listening TCP socket in the simulated network stack: established
+/// connections that the program has not accepted yet.
 final class Listener implements Ports.Holder {
 
     /// `somaxconn` of Linux.
@@ -17,7 +18,7 @@ final class Listener implements Ports.Holder {
     private int backlog;
     private boolean isClosed;
 
-    /// @param changed run when one has come
+    /// @param changed called when a connection is queued
     Listener(Address local, Options options, Runnable changed) {
         this.local = local;
         this.options = options;
@@ -34,12 +35,12 @@ final class Listener implements Ports.Holder {
         return options;
     }
 
-    /// @param most how many may wait, beside one
+    /// Sets the backlog. As on Linux, the queue holds one connection more.
     void limit(int most) {
         backlog = Math.clamp(most, 0, MOST);
     }
 
-    /// Whether no more may wait; what comes then is ignored, and comes again.
+    /// Whether the queue is full. New handshakes are then ignored, and their clients retransmit.
     boolean isFull() {
         return waiting.size() > backlog;
     }
@@ -53,7 +54,7 @@ final class Listener implements Ports.Holder {
         changed.run();
     }
 
-    /// The one that has waited longest; null if there is none.
+    /// Removes the oldest connection; null if there is none.
     Connection next() {
         return waiting.poll();
     }

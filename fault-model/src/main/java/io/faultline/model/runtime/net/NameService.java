@@ -17,8 +17,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/// The names and addresses of the nodes of a run. The first address is 10.0.0.1; addresses that are
-/// assigned later start at 10.1.0.1.
+/// The registry of the host names, IPv4 addresses and network stacks of a run's simulated nodes.
+/// The first address is 10.0.0.1; addresses that are assigned later start at 10.1.0.1.
 public final class NameService {
 
     private static final String LOCALHOST = "localhost";
@@ -44,13 +44,13 @@ public final class NameService {
         nodes.forEach(node -> names.putIfAbsent(node.id().name().toLowerCase(Locale.ROOT), node));
     }
 
-    /// That of a system.
+    /// Returns the instance of a run.
     public static NameService of(World world) {
         return world.shared(
                 NameService.class, () -> new NameService(world.nodes(), world.network()));
     }
 
-    /// What a node has for the sockets of its programs.
+    /// Returns the network stack of a node.
     public NetworkStack stack(Node node) {
         return stacks.computeIfAbsent(
                 node.index(), _ -> new NetworkStack(node, network, this, address(node)));
@@ -84,7 +84,8 @@ public final class NameService {
                 && holder(address).filter(node -> address(node) != address).isPresent();
     }
 
-    /// Has it observed whenever a program has received so much in a row.
+    /// Requests a trace event whenever a program has received one of these amounts of data without
+    /// replying.
     public void observe(Collection<Bytes> sizes) {
         this.sizes = sizes.stream().distinct().sorted(Comparator.comparing(Bytes::count)).toList();
     }
@@ -98,17 +99,17 @@ public final class NameService {
         return observesConnections;
     }
 
-    /// The sizes of what is received that are observed, the smallest first.
+    /// The amounts of received data that are recorded, in ascending order.
     List<Bytes> sizes() {
         return sizes;
     }
 
-    /// All machines, in order.
+    /// The stacks of all nodes, in order.
     List<NetworkStack> stacks() {
         return nodes.stream().map(this::stack).toList();
     }
 
-    /// The machine that has an address; null if there is none.
+    /// The stack that has an address; null if there is none.
     NetworkStack at(int address) {
         return isVacant(address) ? null : holder(address).map(this::stack).orElse(null);
     }

@@ -42,15 +42,15 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// What the operating system of a node does for the sockets of its programs: TCP and UDP over the
-/// [Network], as Linux does them with the settings that it comes with.
+/// The simulated kernel network stack of one node. It implements TCP and UDP sockets for programs
+/// on top of the simulated [Network], with Linux's behaviour and default settings.
 ///
-/// It goes on while programs are paused, as the operating system does when a garbage collector
-/// stops them: what others send is acknowledged until it fills the buffers.
+/// The stack keeps running while programs are paused, as a kernel does during a GC pause: incoming
+/// data is acknowledged until the buffers are full.
 @Entity
 public class NetworkStack implements Endpoint, Sockets {
 
-    /// What a packet of Ethernet has room for beside the heads of IP and TCP, and one of loopback.
+    /// The TCP maximum segment sizes for Ethernet and for loopback.
     private static final int SEGMENT = 1448;
 
     private static final int LOCAL_SEGMENT = 65_483;
@@ -76,7 +76,7 @@ public class NetworkStack implements Endpoint, Sockets {
     private final NameServer nameServer;
     private int address;
 
-    /// It goes on when all that runs on the node is killed.
+    /// The kernel as a network host: it stays up when the node's processes are killed.
     private static final class OperatingSystem extends Beside {
 
         OperatingSystem(Node node) {
@@ -167,20 +167,19 @@ public class NetworkStack implements Endpoint, Sockets {
         return new UdpSocket(this);
     }
 
-    /// The ports of TCP on which programs here wait for connections, in order.
+    /// The TCP ports on which programs are listening, in ascending order.
     @NonEvent
     public SortedSet<Integer> listening() {
         return Collections.unmodifiableSortedSet(new TreeSet<>(listeners.keySet()));
     }
 
-    /// Has this done whenever those are others.
+    /// Registers a callback for changes to the listening ports.
     @NonEvent
     public void watchListening(Runnable changed) {
         watchers.add(changed);
     }
 
-    /// The machine has lost its power: it knows of no connection any more, and no other machine is
-    /// told.
+    /// Drops all sockets and connections without notifying any peer, as a power failure does.
     @NonEvent
     public void powerOff() {
         connections.clear();
@@ -217,19 +216,19 @@ public class NetworkStack implements Endpoint, Sockets {
         }
     }
 
-    // What sockets need.
+    // Services for sockets.
 
     /// Whether a host has given up an address, so that ARP finds no owner for it.
     boolean isVacant(int host) {
         return names.isVacant(host);
     }
 
-    /// Whether an address is one of this machine.
+    /// Whether an address is local to this host.
     boolean has(int host) {
         return host == Address.ANY || host == address || Address.isLoopback(host);
     }
 
-    /// The address from which it reaches another.
+    /// The source address for packets to a destination.
     int sourceFor(int to) {
         return Address.isLoopback(to) ? Address.LOOPBACK : address;
     }
@@ -271,7 +270,7 @@ public class NetworkStack implements Endpoint, Sockets {
         return ends(remote.host(), remote.port(), connection.local().port());
     }
 
-    /// What tells the connections of a machine apart.
+    /// Packs a connection's ports and remote address into a map key.
     private static long ends(int remoteHost, int remotePort, int localPort) {
         return (long) remoteHost << 32 | (long) remotePort << 16 | localPort;
     }
@@ -319,7 +318,7 @@ public class NetworkStack implements Endpoint, Sockets {
         }
     }
 
-    /// A connection is of no use any more.
+    /// Records a connection failure in the trace.
     void observe(Connection connection, int error) {
         if (error == Errno.ECONNREFUSED && connection.remote().port() == ECHO_PORT) {
             return; // For isReachable, this is success.
@@ -347,8 +346,7 @@ public class NetworkStack implements Endpoint, Sockets {
         }
     }
 
-    /// More has come over a connection in a row: it is observed if that reaches a size that
-    /// somebody asks for.
+    /// Records in the trace when the data received without a reply reaches a requested size.
     void observeInRow(Connection connection, long before, long now) {
         for (var size : names.sizes()) {
             if (before < size.count() && size.count() <= now) {
@@ -361,19 +359,18 @@ public class NetworkStack implements Endpoint, Sockets {
         }
     }
 
-    /// The other node that a connection goes to; nothing if it is this one, or none.
+    /// The remote node of a connection; empty if it is this node or unknown.
     Optional<NodeId> peer(Flow flow) {
         return names.holder(flow.remote().host()).filter(peer -> peer != node).map(Node::id);
     }
 
-    /// The port that was connected to.
+    /// The server's port.
     int port(Flow flow) {
         boolean isServer = listeners.containsKey(flow.local().port());
         return (isServer ? flow.local() : flow.remote()).port();
     }
 
-    /// Sends something to the machine that has its address. It is lost if none has, or if this one
-    /// has lost its power.
+    /// Sends a packet. It is lost if no host has the address, or if this host has no power.
     void send(SocketMessage message) {
         int to = message.to();
         var receiver = has(to) ? this : names.at(to);
@@ -399,7 +396,7 @@ public class NetworkStack implements Endpoint, Sockets {
         }
     }
 
-    /// Sends something to all machines, of which some listen to the group that it is for.
+    /// Sends a multicast datagram to all hosts, whose sockets filter it by group.
     void sendToAll(Datagram datagram, Options options) {
         for (var receiver : names.stacks()) {
             if (host.isUp()
@@ -411,7 +408,7 @@ public class NetworkStack implements Endpoint, Sockets {
         }
     }
 
-    /// Has a connection look at the clock.
+    /// Schedules a connection's timer.
     void wake(Connection connection, long time) {
         Kronos.after(
                 time - Kronos.currentTime(),
@@ -419,7 +416,7 @@ public class NetworkStack implements Endpoint, Sockets {
                 () -> this.awake(connection, time));
     }
 
-    /// A time has come for which a connection wanted to be woken.
+    /// Fires a connection's timer, if the connection still exists.
     @Event
     void awake(Connection connection, long time) {
         if (connections.get(ends(connection)) == connection) {
@@ -427,7 +424,7 @@ public class NetworkStack implements Endpoint, Sockets {
         }
     }
 
-    // What comes.
+    // Incoming packets.
 
     @Override
     public void receive(Envelope envelope) {
@@ -450,7 +447,7 @@ public class NetworkStack implements Endpoint, Sockets {
         }
     }
 
-    /// A second is over.
+    /// Records the packet summary at the end of a second.
     @Event
     void observeArrivals() {
         arrivals.observe();
@@ -503,7 +500,7 @@ public class NetworkStack implements Endpoint, Sockets {
         connection.accept(syn, listener);
     }
 
-    /// Says that there is no connection to which a segment belongs.
+    /// Responds with a reset to a segment that belongs to no connection.
     void refuse(Segment segment) {
         if (segment.flag() != Flag.RST) {
             send(

@@ -4,11 +4,12 @@ import io.faultline.jdk.Errno;
 
 import java.util.stream.Stream;
 
-/// The options of a socket.
+/// The option values of one simulated socket (`getsockopt` and `setsockopt`), with Linux's option
+/// numbers, defaults and limits.
 final class Options {
 
-    /// The bounds between which the buffer of what is sent grows: that of a new connection over
-    /// Ethernet, and the last number of `tcp_wmem`.
+    /// The bounds of the auto-tuned send buffer: its size for a new connection over Ethernet, and
+    /// the maximum of `tcp_wmem`.
     static final long LEAST_SENT = 87_040;
 
     static final long MOST_SENT = 4_194_304;
@@ -20,13 +21,13 @@ final class Options {
 
     private final int[] values;
 
-    /// One that Linux has, by its numbers there.
+    /// A supported option, with its Linux level and number.
     enum Option {
         SO_REUSEADDR(1, 2, 0, 1),
         SO_BROADCAST(1, 6, 0, 1),
-        /// How much a program may write that has not arrived; 0 if it has chosen nothing.
+        /// The size of the send buffer; 0 if the program has not set it.
         SO_SNDBUF(1, 7, 0, MOST_CHOSEN),
-        /// How much may arrive that it has not read; 0 if it has chosen nothing.
+        /// The size of the receive buffer; 0 if the program has not set it.
         SO_RCVBUF(1, 8, 0, MOST_CHOSEN),
         SO_KEEPALIVE(1, 9, 0, 1),
         /// Whether urgent data is read with the other data, instead of being discarded.
@@ -35,22 +36,22 @@ final class Options {
         SO_REUSEPORT(1, 15, 0, 1),
         /// The receive queue of the network card; 0 if it has none.
         SO_INCOMING_NAPI_ID(1, 56, 0, 0),
-        /// No router here prefers any packet to another.
+        /// Has no effect, since the simulated network has no priorities.
         IP_TOS(0, 1, 0, ANY),
         /// Whether a datagram that exceeds the MTU is refused, instead of being fragmented.
         IP_MTU_DISCOVER(0, 10, 0, 1),
         /// The address of the interface for multicast; 0 for the default.
         IP_MULTICAST_IF(0, 32, 0, ANY),
-        /// How far datagrams to groups of machines go: all are in one network.
+        /// Only 0 makes a difference, since all hosts are in one network.
         IP_MULTICAST_TTL(0, 33, 1, ANY),
-        /// Whether the sender gets them, too.
+        /// Whether the sender receives its own multicast datagrams.
         IP_MULTICAST_LOOP(0, 34, 1, 1),
         TCP_NODELAY(6, 1, 0, 1),
-        /// For how many seconds nothing comes before the other end is asked whether it is there.
+        /// The idle seconds before the first keepalive probe.
         TCP_KEEPIDLE(6, 4, 7200, ANY),
-        /// How many seconds it has for each answer.
+        /// The seconds between keepalive probes.
         TCP_KEEPINTVL(6, 5, 75, ANY),
-        /// How often it is asked.
+        /// The number of keepalive probes.
         TCP_KEEPCNT(6, 6, 9, ANY),
         /// Whether acknowledgements are sent without delay. A connection changes it by itself.
         TCP_QUICKACK(6, 12, 1, 1);
@@ -60,7 +61,7 @@ final class Options {
         private final int first;
         private final int most;
 
-        /// @param first what it is in a new socket
+        /// @param first the default value
         Option(int level, int number, int first, int most) {
             this.level = level;
             this.number = number;
@@ -81,12 +82,12 @@ final class Options {
         }
     }
 
-    /// Those of a new socket.
+    /// Creates the default options.
     Options() {
         values = Stream.of(Option.values()).mapToInt(option -> option.first).toArray();
     }
 
-    /// Those of a socket that a listener accepts.
+    /// Copies a listener's options for an accepted socket.
     Options(Options listener) {
         values = listener.values.clone();
     }
@@ -95,14 +96,14 @@ final class Options {
         return values[option.ordinal()];
     }
 
-    /// Whether it is switched on.
+    /// Whether an option is non-zero.
     boolean has(Option option) {
         return get(option) != 0;
     }
 
-    /// What the program is told that an option is set to.
+    /// Returns the value that `getsockopt` reports.
     ///
-    /// @return [Errno#ENOPROTOOPT], negative, if it is not known
+    /// @return [Errno#ENOPROTOOPT], negated, for an unknown option
     int get(int level, int number) {
         return switch (Option.of(level, number)) {
             case null -> -Errno.ENOPROTOOPT;
@@ -114,7 +115,7 @@ final class Options {
 
     /// Sets an option.
     ///
-    /// @return as [#get] if it is not known, else 0
+    /// @return 0, or the same error as [#get] for an unknown option
     int set(int level, int number, int value) {
         var option = Option.of(level, number);
         if (option == null) {

@@ -9,13 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
 
-/// The ports of one machine for one protocol, and who has them.
+/// The table of bound TCP or UDP ports on one simulated host. It allocates ephemeral ports, and
+/// applies Linux's rules for `SO_REUSEADDR` and `SO_REUSEPORT`.
 final class Ports {
 
-    /// None is free.
+    /// The result when no port is free.
     static final int NONE = 0;
 
-    /// Those that Linux chooses from if a program does not care: `ip_local_port_range`.
+    /// The ephemeral port range: Linux's `ip_local_port_range`.
     private static final int FIRST = 32_768;
 
     private static final int COUNT = 28_232;
@@ -23,15 +24,15 @@ final class Ports {
     private final Map<Integer, List<Holder>> holders = new HashMap<>(); // looked up, never iterated
     private int next;
 
-    /// Something that has a port.
+    /// A socket, listener or connection that occupies a port.
     interface Holder {
 
-        /// The address that it is for.
+        /// The bound address.
         Address local();
 
         Options options();
 
-        /// Whether others may have the port, too, that say the same.
+        /// Whether it can share its port with other holders that also set `SO_REUSEADDR`.
         default boolean shares() {
             return options().has(Option.SO_REUSEADDR);
         }
@@ -41,23 +42,24 @@ final class Ports {
             return options().has(Option.SO_REUSEPORT);
         }
 
-        /// Whether it waits for connections, and so shares its port with no other that does.
+        /// Whether it listens for connections, in which case `SO_REUSEADDR` does not share its
+        /// port.
         default boolean listens() {
             return false;
         }
 
-        /// Whether no connection to elsewhere may have the port as well.
+        /// Whether outgoing connections must avoid its port.
         default boolean reserves() {
             return true;
         }
     }
 
-    /// @param start the first that is chosen, counted from the first that may be
+    /// @param start the offset of the first ephemeral port to allocate
     Ports(int start) {
         this.next = Math.floorMod(start, COUNT);
     }
 
-    /// Whether it can be had for an address.
+    /// Whether a holder may bind a port.
     boolean isFree(int port, Holder wantedBy) {
         for (var holder : holders.getOrDefault(port, List.of())) {
             if (holder != wantedBy
@@ -91,14 +93,14 @@ final class Ports {
         return !holders.containsKey(port);
     }
 
-    /// Whether only connections have it, if anything has.
+    /// Whether a port is unused, or used only by connections.
     boolean isForConnections(int port) {
         return holders.getOrDefault(port, List.of()).stream().noneMatch(Holder::reserves);
     }
 
-    /// One that the program does not care about.
+    /// Allocates the next ephemeral port.
     ///
-    /// @param suits whether it will do
+    /// @param suits whether a port is acceptable
     int choose(IntPredicate suits) {
         for (int tried = 0; tried < COUNT; tried++) {
             int port = FIRST + next;

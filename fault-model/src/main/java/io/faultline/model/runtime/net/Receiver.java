@@ -8,10 +8,11 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 
-/// What one end of a connection has received, in order, and how much more it takes.
+/// The receiving half of a simulated TCP connection. It reassembles segments in order, buffers data
+/// for the program, and computes the advertised window and the SACK blocks.
 ///
-/// The window grows with what the program reads, from half of the middle number of `tcp_rmem` to
-/// half of the last, as the buffers of Linux do.
+/// As with Linux's auto-tuning, the window grows as the program reads, from half the default of
+/// `tcp_rmem` to half its maximum.
 final class Receiver {
 
     static final int INITIAL = 65_536;
@@ -38,13 +39,13 @@ final class Receiver {
         this.size = grows ? INITIAL : options.get(Option.SO_RCVBUF);
     }
 
-    /// The other end begins there.
+    /// Sets the first sequence number of the peer's data.
     void begin(long first) {
         next = first;
         offered = first;
     }
 
-    /// The byte that it waits for.
+    /// The next expected sequence number.
     long next() {
         return next;
     }
@@ -54,17 +55,17 @@ final class Receiver {
         return urgentMark > 0 && !options.has(Option.SO_OOBINLINE) ? urgentMark : arrived.size();
     }
 
-    /// Whether nothing more comes after what can be read.
+    /// Whether the peer's FIN has been received in order.
     boolean hasEnded() {
         return end != NOWHERE && next > end;
     }
 
-    /// Whether it waits for something before what it has.
+    /// Whether any segments have arrived out of order.
     boolean hasGap() {
         return !early.isEmpty();
     }
 
-    /// What it has beyond that: the beginning and the end of each part.
+    /// The SACK blocks, as pairs of start and end.
     long[] beyond() {
         return early.isEmpty()
                 ? NOTHING
@@ -73,7 +74,7 @@ final class Receiver {
                         .toArray();
     }
 
-    /// @return whether that was what it waited for
+    /// Accepts a segment, and returns whether it advanced the expected sequence number.
     boolean take(Segment segment) {
         if (segment.end() <= next) {
             return false;
@@ -130,14 +131,13 @@ final class Receiver {
         return read;
     }
 
-    /// How many more bytes it takes, which is said to the other end now.
+    /// Returns the window to advertise now. Its right edge never moves back.
     long offer() {
         offered = Math.max(offered, next + Math.max(0, size - arrived.size()));
         return offered - next;
     }
 
-    /// Whether the program has read so much that the other end should hear of it: the window is
-    /// twice as wide as the other end knows.
+    /// Whether a window update is due, because the free space is twice the advertised window.
     boolean hasNews() {
         long known = offered - next;
         long free = size - arrived.size();

@@ -1,7 +1,7 @@
 package io.faultline.model.runtime.net;
 
-/// How long TCP waits for an acknowledgement before it sends again (RFC 6298), with the bounds of
-/// Linux: at least 200 ms more than a round trip takes, at most two minutes.
+/// The retransmission timeout (RTO) of a simulated TCP sender, computed as in RFC 6298 with Linux's
+/// bounds: at least 200 ms more than a round trip, and at most two minutes.
 final class RetransmissionTimeout {
 
     static final long INITIAL = 1_000_000_000;
@@ -14,7 +14,7 @@ final class RetransmissionTimeout {
     private long variation;
     private int losses;
 
-    /// A segment that was sent once has been acknowledged after so long.
+    /// Adds a round-trip sample from a segment that was not retransmitted.
     void measured(long roundTrip) {
         if (smoothed == UNKNOWN) {
             smoothed = roundTrip;
@@ -25,12 +25,12 @@ final class RetransmissionTimeout {
         }
     }
 
-    /// Nothing came in time: the next wait is twice as long.
+    /// Doubles the timeout after it has expired.
     void expired() {
         losses++;
     }
 
-    /// The other end answers again.
+    /// Resets the backoff.
     void answered() {
         losses = 0;
     }

@@ -5,13 +5,15 @@ import io.faultline.model.network.SocketMessage.Flag;
 
 import java.util.ArrayDeque;
 
-/// What one end of a connection sends, and sends again until it has been acknowledged.
+/// The sending half of a simulated TCP connection. It buffers and segments data within the peer's
+/// window and the [CongestionWindow], and retransmits segments that selective acknowledgements or a
+/// timeout show to be lost.
 final class Sender {
 
-    /// For how long a segment is sent again: `tcp_retries2` of Linux, 924.6 s.
+    /// How long a segment is retransmitted: Linux's `tcp_retries2`, 924.6 s.
     static final long PATIENCE = 924_600_000_000L;
 
-    /// The same if the program has closed the socket: `tcp_orphan_retries`.
+    /// The same limit after the program has closed the socket: `tcp_orphan_retries`.
     static final long PATIENCE_OF_ORPHANS = 102_200_000_000L;
 
     private static final long NEVER = Long.MAX_VALUE;
@@ -38,8 +40,8 @@ final class Sender {
     private boolean ends;
     private boolean ended;
 
-    /// A segment that has not been acknowledged with all before it. Its number says how many were
-    /// sent before, repetitions included.
+    /// A segment that is not yet cumulatively acknowledged. Its number is its position among all
+    /// transmissions, including retransmissions.
     private static final class Flight {
         private final long from;
         private final long to;
@@ -63,7 +65,7 @@ final class Sender {
         }
     }
 
-    /// @param first where the sequence begins
+    /// @param first the initial sequence number
     /// @param largest the maximum number of bytes in a segment
     Sender(Connection connection, long first, int largest) {
         this.connection = connection;
@@ -75,7 +77,7 @@ final class Sender {
         this.congestion = new CongestionWindow(largest);
     }
 
-    /// Where what it sends next begins.
+    /// The next sequence number to send.
     long next() {
         return next;
     }
@@ -85,12 +87,12 @@ final class Sender {
         return acknowledged;
     }
 
-    /// How many bytes of the program have not been acknowledged.
+    /// The number of bytes that are unsent or unacknowledged.
     long held() {
         return unsent.size() + next - acknowledged;
     }
 
-    /// How large its buffer grows by itself as the way proves to be good.
+    /// The auto-tuned size of the send buffer.
     long room() {
         return 2 * congestion.bytes();
     }
@@ -99,7 +101,7 @@ final class Sender {
         return ends;
     }
 
-    /// Whether the other end has acknowledged all, the end included.
+    /// Whether the peer has acknowledged everything, including the FIN.
     boolean isDone() {
         return ended && acknowledged == next;
     }
@@ -120,13 +122,13 @@ final class Sender {
         add(new byte[] {value});
     }
 
-    /// Nothing more is added.
+    /// Sends a FIN after the remaining data.
     void end() {
         ends = true;
         transmit();
     }
 
-    /// Sends what may be sent now.
+    /// Sends as much as the windows allow.
     void transmit() {
         if (lost > 0 && !repeatLost()) {
             return;
@@ -158,7 +160,7 @@ final class Sender {
         }
     }
 
-    /// @return whether none is left
+    /// Retransmits lost segments, and returns whether all of them fitted into the window.
     private boolean repeatLost() {
         for (var flight : flights) {
             if (flight.isLost) {
@@ -205,16 +207,15 @@ final class Sender {
         connection.send(flight.from, flight.flag, flight.bytes);
     }
 
-    /// Waits for an answer from now on.
+    /// Starts the retransmission timer.
     private void expectAnswer() {
         due = Kronos.currentTime() + timeout.nanos();
         connection.wakeAt(due);
     }
 
-    /// The other end has got everything before a byte, some of what follows, and says how much it
-    /// takes.
+    /// Processes an acknowledgement: its cumulative sequence number, SACK blocks and window.
     ///
-    /// @param beyond the beginning and the end of each part of that
+    /// @param beyond the SACK blocks, as pairs of start and end
     void hear(long until, long[] beyond, long window) {
         if (until > acknowledged || until + window > windowEnd) {
             timeout.answered();
@@ -261,8 +262,8 @@ final class Sender {
         }
     }
 
-    /// A segment has arrived, and so none that was sent before it is still to come: the network
-    /// keeps their order (RFC 8985).
+    /// Marks a segment as delivered. The network keeps segments in order, so any that was sent
+    /// earlier and has not arrived is lost (RACK, RFC 8985).
     private void arrive(Flight flight) {
         if (flight.hasArrived) {
             return;
@@ -290,15 +291,15 @@ final class Sender {
         inFlight -= flight.size();
     }
 
-    /// When it has to be looked after, if nothing comes before.
+    /// When the retransmission timer expires.
     long due() {
         return due;
     }
 
-    /// Nothing has come in time.
+    /// Handles a retransmission timeout.
     ///
-    /// @param patience how long it may go on without an answer
-    /// @return whether it does
+    /// @param patience how long to keep trying without a response
+    /// @return false if the connection has timed out
     boolean expire(long patience) {
         long now = Kronos.currentTime();
         if (silentSince == NEVER) {

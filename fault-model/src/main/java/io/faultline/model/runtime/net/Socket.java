@@ -2,7 +2,8 @@ package io.faultline.model.runtime.net;
 
 import io.faultline.jdk.SocketCalls;
 
-/// What a program has of the network.
+/// The base class of simulated TCP and UDP sockets. It holds the socket options, and the callback
+/// that notifies the program when readiness may have changed.
 abstract sealed class Socket implements SocketCalls permits TcpSocket, UdpSocket {
 
     private final Options options;

@@ -17,7 +17,8 @@ import io.faultline.model.runtime.net.Options.Option;
 
 import java.util.concurrent.TimeUnit;
 
-/// A socket of TCP: it listens, or is one end of a connection, or neither yet.
+/// A simulated TCP socket, with non-blocking calls that return Linux error numbers. It delegates to
+/// a [Listener] once it listens, or to a [Connection] once it connects or is accepted.
 final class TcpSocket extends Socket implements TcpCalls, Ports.Holder {
 
     private final NetworkStack stack;
@@ -33,7 +34,7 @@ final class TcpSocket extends Socket implements TcpCalls, Ports.Holder {
         this.stack = stack;
     }
 
-    /// One that a listener accepts.
+    /// Creates the socket of an accepted connection.
     private TcpSocket(NetworkStack stack, Connection connection) {
         super(connection.options());
         this.stack = stack;

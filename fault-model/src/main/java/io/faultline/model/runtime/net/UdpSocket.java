@@ -19,14 +19,15 @@ import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.Set;
 
-/// A socket of UDP: what it sends may get lost, come late, or come twice.
+/// A simulated UDP socket, with non-blocking calls that return Linux error numbers. Datagrams may
+/// be lost, delayed or duplicated, and are dropped when the receive buffer is full.
 final class UdpSocket extends Socket implements UdpCalls, Ports.Holder {
 
-    /// The most that IPv4 has room for.
+    /// The maximum UDP payload over IPv4.
     private static final int LARGEST = 65_507;
 
-    /// What Linux keeps for a program that does not read: `rmem_default`, in which each datagram
-    /// takes its own size and that of its head.
+    /// The size of the receive buffer, Linux's `rmem_default`. Each datagram takes its payload plus
+    /// a fixed overhead.
     private static final int ROOM = 212_992;
 
     private static final int HEAD = 512;
@@ -71,7 +72,7 @@ final class UdpSocket extends Socket implements UdpCalls, Ports.Holder {
         return 0;
     }
 
-    /// Has it send to one address, and receive from there alone.
+    /// Sets the default destination, and restricts receiving to that address.
     @Override
     public int connect(int host, int port) {
         if (Address.isMulticast(host)) {
@@ -173,13 +174,13 @@ final class UdpSocket extends Socket implements UdpCalls, Ports.Holder {
         return isNew ? 0 : joins ? -EADDRINUSE : -EADDRNOTAVAIL;
     }
 
-    /// Whether it is for this socket, as far as the receiver is concerned.
+    /// Whether this socket accepts a destination address.
     boolean isFor(int host) {
         return (local.host() == host || local.host() == Address.ANY)
                 && (!Address.isMulticast(host) || groups.contains(host));
     }
 
-    /// Whether it is for this socket, as far as the sender is concerned.
+    /// Whether this socket accepts a source address.
     boolean listensTo(int host, int port) {
         return remote == null || remote.host() == host && remote.port() == port;
     }
@@ -195,7 +196,7 @@ final class UdpSocket extends Socket implements UdpCalls, Ports.Holder {
         }
     }
 
-    /// There is no such port where it is connected.
+    /// Handles an ICMP port unreachable error from the connected peer.
     void refused() {
         error = ECONNREFUSED;
         changed();

@@ -3,7 +3,8 @@ package io.faultline.model.runtime.subprocess;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The arguments of a command whose options are single letters without values.
+/// The parsed arguments of a simulated shell command whose options are single letters without
+/// values.
 ///
 /// @param flags the letters of all options
 record CommandArguments(String flags, List<String> operands) {

@@ -17,8 +17,8 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 
-/// The built-in `chmod`, `df`, `du -s` and `ls -ld`. They use the JDK on the program's thread, so
-/// they see the program's files and nothing else.
+/// Simulates `chmod`, `df`, `du -s` and `ls -ld` for programs that run them as subprocesses. They
+/// use the JDK on the program's thread, so they see the program's files and nothing else.
 ///
 /// @param directory the working directory
 record FileCommands(Path directory) {

@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The built-in commands that describe the host and its user. They agree with the JDK's answers.
+/// Simulates the commands that describe a host and its user, such as `uname`, `id` and `hostname`,
+/// for programs that run them as subprocesses. The results agree with the simulated JDK.
 record HostCommands(String host) {
 
     static final String USER = "user";

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/// The argument of `sh -c`, if it is a list of simple commands: words, quotes, `;`, `&&`, `||`,
-/// `exec`, and redirections to `/dev/null` or of errors to the output.
+/// A minimal interpreter for the scripts that simulated programs pass to `sh -c`. It supports
+/// words, quotes, `;`, `&&`, `||`, `exec`, `2>&1` and redirections to `/dev/null`.
 final class ShellScript {
 
     private static final String DISCARD_OUTPUT = ">/dev/null";

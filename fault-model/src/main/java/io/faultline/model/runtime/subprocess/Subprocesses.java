@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Runs the subprocesses of one host, on the thread that starts them, and observes each.
+/// Simulates the subprocesses that a host's programs start, on the calling thread, and records each
+/// in the trace.
 ///
 /// A command has the scenario's fixed result, or else is built in, or else is not found. A built-in
 /// command with an option that is not simulated counts as not found, so no program gets a wrong
