@@ -14,8 +14,9 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 
-/// A system call in progress. If its handler returns [#BLOCKED], it is called again when the thread
-/// wakes up, unless a result has been set meanwhile.
+/// One intercepted system call of a native guest thread: its arguments, its timeout and the state
+/// that it keeps while blocked. If its handler returns [#BLOCKED], the handler is called again when
+/// the thread wakes up, unless a result has been set meanwhile.
 final class Call {
     /// What a handler returns if the thread must wait.
     static final long BLOCKED = Long.MIN_VALUE;
@@ -35,7 +36,7 @@ final class Call {
         RESTART,
         /// It fails with `EINTR`.
         FAIL,
-        /// It goes on waiting, as for the disk.
+        /// It keeps waiting (uninterruptible sleep), as for disk I/O.
         WAIT
     }
 
@@ -145,7 +146,7 @@ final class Call {
                 address, nanos / GuestClock.SECOND, nanos % GuestClock.SECOND / MICROSECOND);
     }
 
-    /// Has a signal mask hold during the call; none at address 0.
+    /// Applies a signal mask for the duration of the call; none at address 0.
     void useMask(long address) {
         maskAddress = address;
         mask = address == 0 ? 0 : memory.readLong(address);
@@ -181,7 +182,7 @@ final class Call {
         return await(wakes, effect, 0);
     }
 
-    /// Has the real kernel execute the call as it is.
+    /// Passes the call to the real kernel, unmodified.
     long executeUnchanged() {
         return thread.tracee.execute(name, arg(0), arg(1), arg(2), arg(3), arg(4), arg(5));
     }

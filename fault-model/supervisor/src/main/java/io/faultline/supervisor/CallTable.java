@@ -14,10 +14,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.ToLongFunction;
 
-/// How each system call is handled. One that is not listed here fails with `ENOSYS`, and is
-/// reported as a limit of Faultline.
+/// The system call dispatch table of the simulated Linux kernel: maps each intercepted call to its
+/// handler. An unlisted call fails with `ENOSYS` and is reported as unsupported by Faultline.
 final class CallTable {
-    /// The calls that do not stop. They affect only the caller's memory and signal handling.
+    /// The calls that are not intercepted. They affect only the caller's memory and signals.
     static final Set<SystemCall> HARMLESS =
             Collections.unmodifiableSet(
                     EnumSet.of(

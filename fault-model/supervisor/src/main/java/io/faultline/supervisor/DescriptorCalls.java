@@ -12,7 +12,8 @@ import io.faultline.supervisor.ptrace.ErrnoException;
 
 import java.util.List;
 
-/// Creating, duplicating and closing descriptors.
+/// The simulated kernel's handlers for the system calls that manage file descriptors: `close`,
+/// `dup`, `fcntl`, `ioctl`, `pipe`, `socketpair` and `eventfd`.
 record DescriptorCalls(Kernel kernel) {
     private static final int F_DUPFD = 0;
     private static final int F_GETFD = 1;

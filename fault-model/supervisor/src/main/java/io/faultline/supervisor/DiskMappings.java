@@ -6,8 +6,9 @@ import io.faultline.supervisor.file.OpenFile;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The writable shared mappings of files on the disk. The disk model knows a mapping by its
-/// address, which is not unique among processes, so each gets a range of keys instead.
+/// Registers native guests' writable `MAP_SHARED` file mappings with the simulated disk. The disk
+/// model identifies a mapping by address, but addresses are not unique across processes, so each
+/// mapping is given a host-wide range of keys instead.
 final class DiskMappings {
     private final Disk disk;
     private final List<Long> keys = new ArrayList<>();

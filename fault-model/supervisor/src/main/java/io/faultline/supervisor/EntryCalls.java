@@ -10,7 +10,8 @@ import io.faultline.supervisor.ptrace.GuestLauncher;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/// Changing directory entries and attributes by name.
+/// The simulated kernel's handlers for the system calls that change directory entries and file
+/// attributes by path, such as `mkdir`, `unlink`, `rename`, `link` and `chmod`.
 record EntryCalls(Kernel kernel, PathCalls paths) {
     private static final int RENAME_NOREPLACE = 1;
     private static final long UTIME_NOW = (1L << 30) - 1;

@@ -11,7 +11,8 @@ import io.faultline.supervisor.ptrace.ErrnoException;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
-/// Operations on open files, other than transfers.
+/// The simulated kernel's handlers for system calls on open files other than reads and writes, such
+/// as `fstat`, `getdents64`, `ftruncate` and `fsync`. Syncs block until the simulated disk is done.
 record FileCalls(Kernel kernel) {
     /// Blocks a call that changes a file if the disk model has chosen it as a crash point.
     static boolean stalls(Kernel kernel, Call call, OpenFile file) {

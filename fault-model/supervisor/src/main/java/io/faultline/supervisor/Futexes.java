@@ -3,7 +3,8 @@ package io.faultline.supervisor;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// The wait queues of `futex(2)`.
+/// The simulated kernel's `futex(2)` wait queues: guest threads blocked on a word of memory, woken
+/// in FIFO order.
 final class Futexes {
     /// `FUTEX_BITSET_MATCH_ANY`.
     static final int ANY = -1;

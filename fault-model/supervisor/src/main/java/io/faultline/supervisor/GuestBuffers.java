@@ -4,7 +4,8 @@ import io.faultline.jdk.Errno;
 import io.faultline.supervisor.ptrace.ErrnoException;
 import io.faultline.supervisor.ptrace.GuestMemory;
 
-/// The memory that a call reads into or writes from.
+/// The buffers in a native guest's memory that a read or write system call uses, with scatter and
+/// gather operations over them.
 ///
 /// @param ranges pairs of an address and a length, as in `struct iovec`
 record GuestBuffers(GuestMemory memory, long... ranges) {

@@ -2,8 +2,9 @@ package io.faultline.supervisor;
 
 import io.faultline.supervisor.ptrace.SharedPages;
 
-/// The clocks of a host as its guests read them. System calls and clock reads take a little time,
-/// so within a step they run ahead of the simulation, which catches up before the next step.
+/// The virtual monotonic and real-time clocks of a host, as its native guest processes read them.
+/// System calls and clock reads cost a little virtual time, so within a step these clocks run ahead
+/// of the simulation, which catches up before the next step.
 final class GuestClock {
     static final long SECOND = 1_000_000_000;
 
@@ -36,12 +37,12 @@ final class GuestClock {
         realtimeOffset = host.epochNanos() - now;
     }
 
-    /// Before a guest runs its own code.
+    /// Writes the time to the shared page, before a guest runs its own code.
     void publish() {
         shared.setClock(monotonic, realtimeOffset, READS);
     }
 
-    /// After it has stopped.
+    /// Reads the time back from the shared page, after the guest has stopped.
     void collect() {
         monotonic = Math.max(monotonic, shared.clock());
     }

@@ -15,7 +15,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// A process of a host.
+/// The simulated kernel's state of one native guest process: its threads, file descriptors, pending
+/// signals, timers, working directory and exit status.
 final class GuestProcess {
     private static final int DEFAULT_UMASK = 0x12;
 
@@ -48,13 +49,13 @@ final class GuestProcess {
     int exitedChildren;
     long cpuNanos;
 
-    /// Tells its [SignalFile]s of a new signal.
+    /// Notifies its [SignalFile]s of a new signal.
     Runnable signalled = () -> {};
 
     /// `ITIMER_REAL`; null until it is first set.
     IntervalTimer alarm;
 
-    /// Those of `timer_create`, by id.
+    /// The timers from `timer_create`, by id.
     final SortedMap<Integer, TimerCalls.PosixTimer> timers = new TreeMap<>();
 
     /// When it was created, on the monotonic clock.
@@ -66,7 +67,7 @@ final class GuestProcess {
     /// As from `waitpid`; empty while it runs.
     OptionalInt status = OptionalInt.empty();
 
-    /// The first process.
+    /// Creates the host's first process.
     GuestProcess(int id) {
         this.id = id;
         descriptors = new DescriptorTable();

@@ -2,7 +2,8 @@ package io.faultline.supervisor;
 
 import io.faultline.supervisor.ptrace.Tracee;
 
-/// A thread of a host. It "blocks" by staying in its `ptrace` stop.
+/// The simulated kernel's state of one native guest thread, backed by a real thread under `ptrace`.
+/// The thread "blocks" by staying in its `ptrace` stop.
 final class GuestThread {
     final int id;
     final GuestProcess process;

@@ -4,7 +4,8 @@ import io.faultline.supervisor.GuestClock.Deadline;
 
 import java.util.function.LongConsumer;
 
-/// A timer that expires once or periodically: an alarm, or a `timerfd`.
+/// A one-shot or periodic timer in virtual time, which backs a native guest's `alarm`, `setitimer`,
+/// `timerfd` and POSIX timers.
 final class IntervalTimer {
     private final Kernel kernel;
     private final LongConsumer expired;

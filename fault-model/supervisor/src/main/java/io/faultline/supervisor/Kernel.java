@@ -14,7 +14,9 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/// The simulated operating system of one start of a host. Its parts find each other here.
+/// The simulated Linux kernel that serves the native processes of one host, from boot to shutdown.
+/// It creates the subsystems (clock, scheduler, process table, signals, file system, system call
+/// table) and gives them access to each other.
 final class Kernel {
     private final SimulatedHost host;
     private final RealSystem real = new RealSystem();
@@ -73,7 +75,7 @@ final class Kernel {
         return Arrays.copyOf(bytes.array(), count);
     }
 
-    /// @param isSimulated whether the network and the disk learn of it
+    /// @param isSimulated whether the simulated network and disk are notified
     void close(boolean isSimulated) {
         scheduler.stop();
         processes.killAll(isSimulated);

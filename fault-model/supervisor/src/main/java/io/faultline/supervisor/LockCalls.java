@@ -8,7 +8,8 @@ import io.faultline.supervisor.file.OpenFile;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/// Advisory file locks: `flock(2)`, and the record locks of `fcntl(2)`.
+/// The simulated kernel's handlers for advisory file locks: `flock(2)`, and the record locks of
+/// `fcntl(2)`.
 record LockCalls(Kernel kernel) {
     private static final int F_GETLK = 5;
     private static final int F_SETLKW = 7;

@@ -9,7 +9,9 @@ import io.faultline.supervisor.ptrace.GuestLauncher;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/// What guests learn of their machine and user. None of it depends on the real machine.
+/// The simulated kernel's handlers for the system calls that describe the machine and the user,
+/// such as `uname`, `sysinfo`, `getrlimit` and `getrandom`. For determinism, no result depends on
+/// the real machine.
 record MachineCalls(Kernel kernel) {
     static final int PROCESSORS = 2;
     static final long MEMORY = 4L << 30;

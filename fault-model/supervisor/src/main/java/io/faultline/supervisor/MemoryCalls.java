@@ -12,7 +12,8 @@ import io.faultline.supervisor.ptrace.ErrnoException;
 import io.faultline.supervisor.ptrace.GuestLauncher;
 import io.faultline.supervisor.ptrace.RealSystem;
 
-/// Mappings other than private anonymous ones, and futexes.
+/// The simulated kernel's handlers for `mmap`, `msync`, `memfd_create` and `futex`. Private
+/// anonymous mappings are not intercepted and never reach this class.
 record MemoryCalls(Kernel kernel) {
     static final int PROT_READ_WRITE = 3;
     static final int MAP_SHARED = 0x01;
@@ -87,7 +88,7 @@ record MemoryCalls(Kernel kernel) {
         return address;
     }
 
-    /// Has the real process open a file that the supervisor holds open for it.
+    /// Makes the real process open a file that the supervisor holds open for it.
     private long realDescriptor(Call call, OpenFile file) {
         var mapped = call.process.mapped;
         var tracee = call.thread.tracee;

@@ -14,7 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Sending and receiving with addresses and descriptors.
+/// The simulated kernel's handlers for the socket calls that carry an address or pass descriptors
+/// (`SCM_RIGHTS`): `sendto`, `recvfrom`, `sendmsg`, `recvmsg` and their batch forms.
 record MessageCalls(Kernel kernel, TransferCalls transfers) {
 
     /// The offsets in `struct msghdr`, and its size.

@@ -8,11 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The first process of a host.
+/// The command line, environment and working directory with which the [Supervisor] starts a native
+/// Linux program as the first process of a simulated host.
 ///
 /// @param arguments beginning with the path of the executable
-/// @param installations real directories that guests can read under their real names, besides those
-///   of the operating system
+/// @param installations real directories that guests can read under their real names, besides the
+///   operating system's
 /// @param directory its working directory
 /// @param spinLimit how much real processor time a thread may use between two system calls
 public record NativeCommand(

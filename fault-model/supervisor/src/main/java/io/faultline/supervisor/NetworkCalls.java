@@ -9,7 +9,8 @@ import io.faultline.supervisor.file.OpenFlags;
 import io.faultline.supervisor.file.UnixSocket;
 import io.faultline.supervisor.ptrace.ErrnoException;
 
-/// Creating and connecting sockets. No real socket exists.
+/// The simulated kernel's handlers for creating and connecting sockets: `socket`, `bind`, `listen`,
+/// `accept`, `connect` and `shutdown`. All sockets are simulated; no real socket exists.
 record NetworkCalls(Kernel kernel) {
 
     static final int TYPE_BITS = 0xF;

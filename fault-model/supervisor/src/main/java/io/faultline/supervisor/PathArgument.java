@@ -1,6 +1,7 @@
 package io.faultline.supervisor;
 
-/// A path as a guest has given it.
+/// An unresolved path argument of a guest's system call, with the directory descriptor of `openat`
+/// and the other `*at` calls.
 ///
 /// @param directory the descriptor at which a relative path begins, or `AT_FDCWD`
 record PathArgument(int directory, String path) {}

@@ -14,7 +14,8 @@ import io.faultline.supervisor.ptrace.RealSystem;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/// Opening and inspecting files by name.
+/// The simulated kernel's handlers for the system calls that open or inspect files by path, such as
+/// `open`, `stat`, `access`, `readlink` and `chdir`.
 record PathCalls(Kernel kernel) {
     /// `AT_SYMLINK_NOFOLLOW`.
     static final int NO_FOLLOW = 0x100;

@@ -3,7 +3,8 @@ package io.faultline.supervisor;
 import java.util.HashMap;
 import java.util.Map;
 
-/// The signals that the supervisor has sent to a thread or process, and that are not delivered yet.
+/// The signals that the supervisor has sent to a guest thread or process but not yet delivered, at
+/// most one per signal number.
 final class PendingSignals {
     private final Map<Integer, SignalInfo> signals = new HashMap<>(); // never iterated
     private long mask;

@@ -14,7 +14,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/// Waiting for several descriptors.
+/// The simulated kernel's handlers for I/O multiplexing: `poll`, `select` and `epoll`, with their
+/// timeouts in virtual time.
 record PollCalls(Kernel kernel) {
     private static final int POLLFD_SIZE = 8;
     private static final int POLLPRI = 2;

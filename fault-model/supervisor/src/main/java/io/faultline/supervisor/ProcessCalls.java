@@ -8,7 +8,8 @@ import io.faultline.supervisor.ptrace.Tracee;
 
 import java.util.function.ToLongFunction;
 
-/// The life cycle and the identity of processes and threads.
+/// The simulated kernel's handlers for the life cycle and identity of processes and threads, such
+/// as `clone`, `fork`, `execve`, `exit`, `wait4` and `setsid`.
 record ProcessCalls(Kernel kernel) {
     private static final long CLONE_VM = 0x100;
     private static final long CLONE_FS = 0x200;
@@ -26,7 +27,7 @@ record ProcessCalls(Kernel kernel) {
     private static final long CLONE_CHILD_SETTID = 0x100_0000;
     private static final long EXIT_SIGNAL = 0xFF;
 
-    /// The flags that the supervisor implements in place of Linux.
+    /// The flags that the supervisor implements itself, instead of passing them to Linux.
     private static final long EMULATED =
             CLONE_VFORK | CLONE_PARENT_SETTID | CLONE_CHILD_CLEARTID | CLONE_CHILD_SETTID;
 

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// The directories `/proc/PID`, as far as tools such as `ps` and libraries such as psutil read them
-/// (`proc_pid(5)`).
+/// Generates the `/proc/PID` directories of a simulated host's processes, as far as tools such as
+/// `ps` and libraries such as psutil read them (`proc_pid(5)`).
 record ProcessFiles(Kernel kernel) {
 
     static final String ROOT = "/proc";

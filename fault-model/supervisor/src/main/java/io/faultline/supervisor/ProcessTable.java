@@ -14,7 +14,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// Creates and ends the processes and threads of a host.
+/// The simulated kernel's process table: creates and ends the native processes and threads of a
+/// host, and gives them deterministic ids.
 ///
 /// Every real process is a child of the JVM, whatever its simulated parent, so Linux neither sends
 /// `SIGCHLD` to a guest nor leaves it zombies.
@@ -30,7 +31,7 @@ final class ProcessTable {
     private final Kernel kernel;
     private final GuestLauncher launcher;
 
-    /// With those that have exited, until their parents wait for them.
+    /// Includes zombies, until their parents wait for them.
     private final SortedMap<Integer, GuestProcess> processes = new TreeMap<>();
 
     private GuestProcess first;
@@ -169,7 +170,7 @@ final class ProcessTable {
         kernel.futexes().cancel(thread.call);
     }
 
-    /// Ends a process, and tells its parent.
+    /// Ends a process and notifies its parent.
     ///
     /// @param status as from `waitpid`
     void end(GuestProcess process, int status) {
@@ -219,7 +220,7 @@ final class ProcessTable {
         }
     }
 
-    /// @param closesFiles whether their peers learn of it
+    /// @param closesFiles whether their descriptors are closed, which their peers notice
     void killAll(boolean closesFiles) {
         var running = processes.values().stream().filter(it -> !it.hasExited()).toList();
         running.forEach(process -> kill(process, Signals.SIGKILL));

@@ -14,7 +14,9 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 
-/// Runs one thread at a time, until it blocks or the seed preempts it at a system call.
+/// The deterministic scheduler of a host's native threads. It runs one thread at a time, until the
+/// thread blocks or is preempted at a system call by a seeded random choice. Each such step is a
+/// simulation event; a blocked call is retried when its condition holds or its timeout expires.
 final class Scheduler {
     /// The virtual time that a system call takes, and a read of the time stamp counter.
     private static final long CALL_NANOS = 1000;
@@ -24,7 +26,7 @@ final class Scheduler {
     /// The average number of stops after which a thread is preempted.
     private static final int PREEMPT_EVERY = 50;
 
-    /// How long a thread sleeps that spins, in nanoseconds, and how often that doubles.
+    /// How long a spinning thread sleeps, in nanoseconds, and how often that time can double.
     private static final long SPIN_SLEEP = 250_000;
 
     private static final int MOST_DOUBLINGS = 8;
@@ -68,7 +70,7 @@ final class Scheduler {
         return kernel.host().after(kernel.clock().lead() + nanos, () -> tracer.accept(action));
     }
 
-    /// Has a thread run soon. One that is blocked retries its call.
+    /// Schedules a thread's next step. A blocked thread retries its call.
     void wake(GuestThread thread) {
         schedule(thread, 0);
     }
@@ -221,7 +223,7 @@ final class Scheduler {
         return thread.call;
     }
 
-    /// @return whether the thread can go on
+    /// @return whether the thread can continue
     private boolean attempt(Call call) {
         var thread = call.thread;
         long result =

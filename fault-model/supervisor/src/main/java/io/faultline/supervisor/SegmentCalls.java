@@ -9,7 +9,8 @@ import io.faultline.supervisor.ptrace.ErrnoException;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// System V shared memory. A real segment would outlive a killed supervisor, so each is a `memfd`.
+/// The simulated kernel's handlers for System V shared memory (`shmget`, `shmat`, `shmdt`,
+/// `shmctl`). A real segment would outlive a killed supervisor, so each is backed by a `memfd`.
 final class SegmentCalls {
     private static final int IPC_PRIVATE = 0;
     private static final int IPC_CREAT = 0x200;

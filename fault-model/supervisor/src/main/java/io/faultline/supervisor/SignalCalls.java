@@ -3,7 +3,8 @@ package io.faultline.supervisor;
 import io.faultline.jdk.Errno;
 import io.faultline.supervisor.ptrace.ErrnoException;
 
-/// Sending signals, and waiting for them. Process ids are simulated, so no signal leaves the host.
+/// The simulated kernel's handlers for sending and awaiting signals, such as `kill`, `sigsuspend`
+/// and `signalfd`. Process ids are simulated, so no signal leaves the host.
 record SignalCalls(Kernel kernel) {
     long kill(Call call) {
         int id = call.intArg(0);

@@ -6,7 +6,8 @@ import io.faultline.supervisor.file.OpenFlags;
 import io.faultline.supervisor.ptrace.ErrnoException;
 import io.faultline.supervisor.ptrace.Tracee;
 
-/// A `signalfd(2)`. It reports the signals of the process that has created it.
+/// A simulated `signalfd(2)` descriptor, from which a native guest reads the pending signals of the
+/// process that created it.
 final class SignalFile extends Description {
     private final GuestProcess process;
     private long mask;

@@ -8,8 +8,9 @@ import io.faultline.supervisor.ptrace.Tracee;
 import java.util.List;
 import java.util.Optional;
 
-/// Sends signals to guests. The real kernel keeps their masks and handlers and builds the signal
-/// frames, but delivers a signal only when the supervisor resumes the thread that it has chosen.
+/// Delivers POSIX signals to native guest processes deterministically. The real kernel keeps their
+/// masks and handlers and builds the signal frames, but delivers a signal only when the supervisor
+/// resumes the thread that it has chosen.
 final class Signals {
     static final int SIGKILL = 9;
     static final int SIGSEGV = 11;
@@ -117,7 +118,7 @@ final class Signals {
         return thread.pending.mask() | thread.process.pending.mask();
     }
 
-    /// A thread has stopped for the delivery of a signal.
+    /// Handles a thread's signal-delivery stop.
     ///
     /// @return the signal to deliver; 0 for one from outside the simulation
     int arrived(GuestThread thread, int number) {

@@ -3,7 +3,8 @@ package io.faultline.supervisor;
 import io.faultline.jdk.Disk;
 import io.faultline.jdk.Sockets;
 
-/// What the simulation provides to a [Supervisor]. No method may wait.
+/// The services that the simulation provides to a [Supervisor] of native processes: virtual clocks,
+/// seeded randomness, event scheduling, the network and the disk. No method may block.
 public interface SimulatedHost {
     String name();
 
@@ -13,15 +14,15 @@ public interface SimulatedHost {
     /// The real-time clock, in nanoseconds since 1970.
     long epochNanos();
 
-    /// 64 random bits, which the seed of the run decides.
+    /// 64 random bits, determined by the run's seed.
     long random();
 
-    /// Has a thread's step run after a delay, and a little later as the seed decides.
+    /// Schedules a thread's step after a delay plus a small seeded jitter.
     void schedule(long nanos, Runnable step);
 
-    /// Has an action run when the monotonic clock has advanced so much.
+    /// Schedules an action after a delay on the monotonic clock.
     ///
-    /// @return cancels it
+    /// @return cancels the action
     Runnable after(long nanos, Runnable action);
 
     /// Wraps the work of another thread, so that it can call these methods while an event waits for
@@ -39,12 +40,12 @@ public interface SimulatedHost {
 
     void returned(TracedCall call);
 
-    /// No thread can run until a message arrives or a timer expires.
+    /// Reports that no thread can run until a message arrives or a timer expires.
     void idle();
 
-    /// A guest has been refused something that the supervisor does not simulate.
+    /// Reports that a guest needs something that the supervisor does not simulate.
     ///
-    /// @param reason as a predicate of the host's name
+    /// @param reason completes a sentence that begins with the host's name
     void unsupported(String reason);
 
     /// Ends the run, by throwing an exception.
@@ -52,7 +53,7 @@ public interface SimulatedHost {
     /// @param why a whole sentence
     void abort(String why);
 
-    /// The first process has ended by itself, and all others with it.
+    /// Reports that the first process has exited, which has ended all others.
     ///
     /// @param code 128 plus the number of the signal, if one has ended it
     void exited(int code);

@@ -10,7 +10,8 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/// The forms of `struct sockaddr`.
+/// Decodes and encodes `struct sockaddr` (IPv4, IPv6, Unix domain and netlink) for the socket calls
+/// of native guests.
 final class SocketAddresses {
     static final short AF_UNSPEC = 0;
     static final short AF_UNIX = 1;

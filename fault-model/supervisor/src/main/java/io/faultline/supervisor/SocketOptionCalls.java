@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/// `getsockopt(2)` and `setsockopt(2)`. An option that the simulated network does not have fails
-/// with `ENOPROTOOPT`, as on a kernel that lacks it, unless it is known to be safe to ignore.
+/// The simulated kernel's handlers for `getsockopt(2)` and `setsockopt(2)`. An option that the
+/// simulated network does not have fails with `ENOPROTOOPT`, as on a kernel that lacks it, unless
+/// it is known to be safe to ignore.
 final class SocketOptionCalls {
     private static final int SOL_SOCKET = 1;
     private static final int SO_TYPE = 3;

@@ -7,12 +7,13 @@ import io.faultline.supervisor.ptrace.Tracee;
 import java.time.Duration;
 import java.util.Optional;
 
-/// Runs a thread's own code, and watches for loops without a system call. Other threads and virtual
-/// time are paused meanwhile, so a loop that waits for them would never end.
+/// Detects native guest threads that busy-wait without making a system call. While a thread runs
+/// its own code, other threads and virtual time are paused, so a loop that waits for them would
+/// never end.
 ///
 /// A thread that computes for long is interrupted and examined by a [SpinProbe]. If that finds no
-/// cycle before the limit, the process is killed. Both go by processor time, so that a loaded
-/// machine makes no difference.
+/// cycle before the limit, the process is killed. Both thresholds are in CPU time, so the load on
+/// the machine makes no difference.
 final class SpinDetector {
     /// Linux counts in ticks of 10 ms, so this is the least that proves that the thread has run.
     private static final Duration FIRST_PROBE = Duration.ofMillis(20);
@@ -73,7 +74,7 @@ final class SpinDetector {
         return wasRequested;
     }
 
-    /// Called now and then by the thread that waits for the tracer.
+    /// Called periodically by the thread that waits for the tracer.
     synchronized void check() {
         if (running != null) {
             ProcessHandle.of(running.process.leader.tid()).ifPresent(this::check);

@@ -12,7 +12,9 @@ import io.faultline.supervisor.ptrace.TracerThread;
 import java.util.Map;
 import java.util.Optional;
 
-/// The processes of one start of a host, which end together as those of a container do.
+/// Runs a simulated host's unmodified Linux processes under `ptrace`, in virtual time. It starts
+/// the first process and serves all system calls from a simulated kernel on a tracer thread. An
+/// instance lasts for one boot of the host; its processes end together, as in a container.
 public final class Supervisor {
     private final ProcessorAffinity affinity = new ProcessorAffinity();
     private final TracerThread tracer;
@@ -111,7 +113,7 @@ public final class Supervisor {
         close(true);
     }
 
-    /// Ends all processes after the run. The simulation is not told.
+    /// Ends all processes after the run, without notifying the simulation.
     public void discard() {
         close(false);
     }

@@ -13,7 +13,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// The devices of a host, and the files in `/proc`, `/sys` and `/etc` that programs commonly read.
+/// Provides a simulated host's devices (such as `/dev/null` and `/dev/urandom`) and generates the
+/// files in `/proc`, `/sys` and `/etc` that native programs commonly read.
 final class SystemFiles {
     private static final String SELF = "/proc/self/";
     private static final String DESCRIPTORS = SELF + "fd/";
@@ -77,7 +78,7 @@ final class SystemFiles {
         return entry(process, name).flatMap(processes::linkTarget);
     }
 
-    /// The target of a link in `/proc`; any other path as it is.
+    /// The target of a link in `/proc`; any other path unchanged.
     String followLink(GuestProcess process, String path) {
         return linkTarget(process, path).orElse(path);
     }

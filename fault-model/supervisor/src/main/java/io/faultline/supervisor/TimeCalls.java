@@ -4,7 +4,8 @@ import io.faultline.jdk.Errno;
 import io.faultline.supervisor.GuestClock.Deadline;
 import io.faultline.supervisor.file.EventCounter;
 
-/// Clocks, sleeps and timers.
+/// The simulated kernel's handlers for clocks, sleeps and timers, such as `clock_gettime`,
+/// `nanosleep`, `alarm` and `timerfd_create`. All use virtual time.
 record TimeCalls(Kernel kernel) {
     private static final int CLOCK_REALTIME = 0;
     private static final int CLOCK_PROCESS_CPUTIME_ID = 2;
@@ -16,7 +17,7 @@ record TimeCalls(Kernel kernel) {
     private static final int TIME_SIZE = 16;
     static final long CLOCK_TICK = 10_000_000;
 
-    /// How long `sched_yield` gives way, and a thread that polls the clock.
+    /// How long a thread sleeps in `sched_yield`, and when it polls the clock.
     private static final long YIELD = 10_000;
 
     private static final long SPIN = 1_000_000;

@@ -7,8 +7,8 @@ import io.faultline.supervisor.ptrace.ErrnoException;
 
 import java.util.Optional;
 
-/// The timers of `timer_create(2)`. One that counts processor time never expires, because
-/// computation takes none.
+/// The simulated kernel's handlers for POSIX timers (`timer_create(2)`). A CPU-time timer never
+/// expires, because computation takes no virtual time.
 record TimerCalls(Kernel kernel) {
 
     private static final int SIGEV_NONE = 1;

@@ -1,6 +1,6 @@
 package io.faultline.supervisor;
 
-/// A system call that has returned.
+/// A completed system call of a native guest, as recorded in an `strace`-like log.
 ///
 /// @param thread the simulated thread id
 /// @param arguments the first three in hexadecimal, any paths, and a checksum of written data

@@ -15,7 +15,9 @@ import io.faultline.supervisor.ptrace.ErrnoException;
 import java.util.function.ToIntFunction;
 import java.util.zip.CRC32;
 
-/// Reading and writing.
+/// The simulated kernel's handlers for reading and writing files, pipes and sockets: `read`,
+/// `write`, their vector and positional forms, and `sendfile`. They block the calling thread if a
+/// blocking descriptor is not ready.
 record TransferCalls(Kernel kernel) {
     static final int MSG_NOSIGNAL = 0x4000;
 

@@ -7,14 +7,15 @@ import io.faultline.supervisor.ptrace.ErrnoException;
 import java.util.HashMap;
 import java.util.Map;
 
-/// The names of a host's Unix sockets: files on its disk, and abstract names.
+/// Maps the addresses of a simulated host's Unix domain sockets (paths and abstract names) to the
+/// sockets bound to them, for `bind` and `connect`.
 final class UnixNames {
 
     private static final int PERMISSIONS = 0x1FF;
 
     private final Kernel kernel;
 
-    /// By abstract name, or by the number of the file.
+    /// By abstract name, or by the inode number of the socket's file.
     private final Map<Object, UnixSocket> bound = new HashMap<>(); // never iterated
 
     UnixNames(Kernel kernel) {

@@ -4,7 +4,8 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Map;
 
-/// The constants and structure layouts of Linux that differ between architectures.
+/// The architecture-specific constants and structure layouts of Linux on x86-64, which the
+/// supervisor needs to emulate system calls.
 public final class Abi {
     /// What `uname` reports.
     public static final String MACHINE = "x86_64";

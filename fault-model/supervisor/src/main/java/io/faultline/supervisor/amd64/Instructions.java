@@ -3,7 +3,8 @@ package io.faultline.supervisor.amd64;
 import java.util.Arrays;
 import java.util.HexFormat;
 
-/// The machine instructions that the supervisor recognises or writes.
+/// Recognises the x86-64 instructions that the supervisor must handle (`syscall`, `rdtsc`,
+/// `rdtscp`), and assembles the small pieces of machine code that it writes into guests.
 public final class Instructions {
     /// The length of `syscall`.
     static final int SYSCALL_LENGTH = 2;

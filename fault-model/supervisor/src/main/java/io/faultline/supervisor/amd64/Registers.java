@@ -1,6 +1,7 @@
 package io.faultline.supervisor.amd64;
 
-/// The general registers of a stopped thread: `struct user_regs_struct`.
+/// The x86-64 general-purpose registers of a thread stopped under `ptrace` (`struct
+/// user_regs_struct`), with operations to read, replace or complete its system call.
 public final class Registers {
     /// How many 64-bit words they have.
     public static final int COUNT = 27;
@@ -26,7 +27,7 @@ public final class Registers {
         this.words = words;
     }
 
-    /// Takes over the words.
+    /// Wraps the array without copying it.
     public static Registers of(long... words) {
         return new Registers(words);
     }

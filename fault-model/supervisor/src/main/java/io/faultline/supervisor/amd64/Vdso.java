@@ -4,8 +4,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/// The vDSO that guests get in place of the kernel's (`vdso(7)`). It reads the virtual clock from
-/// the page below it, so that a clock read needs no stop.
+/// Builds the vDSO (`vdso(7)`) that native guests get instead of the kernel's. It reads the virtual
+/// clock from the shared page below it, so a clock read needs no `ptrace` stop.
 ///
 /// Each read advances the clock by 25 ns and counts down a budget. At zero it makes the call
 /// [SystemCall#CLOCK_SPIN], so that a thread that polls the clock lets others run.

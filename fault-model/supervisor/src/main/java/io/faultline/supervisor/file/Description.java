@@ -5,7 +5,9 @@ import io.faultline.jdk.SocketCalls;
 import io.faultline.supervisor.amd64.Abi;
 import io.faultline.supervisor.ptrace.ErrnoException;
 
-/// An open file description, which several descriptors can share (`open(2)`).
+/// The base class of everything that a native guest's file descriptor can refer to: a POSIX open
+/// file description (`open(2)`), such as a file, pipe or socket. It is reference-counted, because
+/// several descriptors can share it, and reports its readiness for `poll`.
 public abstract class Description {
     /// The events of `poll(2)`.
     public static final int IN = SocketCalls.IN;
@@ -22,13 +24,13 @@ public abstract class Description {
     private int references;
     private long changes;
 
-    /// @param listener told whenever [#ready] may have changed
+    /// @param listener notified whenever [#ready] may have changed
     protected Description(int flags, Runnable listener) {
         this.flags = flags & ~OpenFlags.CLOSE_ON_EXEC;
         this.listener = listener;
     }
 
-    /// One that is always ready.
+    /// Creates a description that is always ready.
     protected Description(int flags) {
         this(flags, () -> {});
     }

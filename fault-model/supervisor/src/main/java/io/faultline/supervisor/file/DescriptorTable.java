@@ -7,7 +7,8 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 
-/// The file descriptors of a process. They exist only here, not in the real process.
+/// The file descriptor table of a native guest process. The descriptors exist only in the
+/// supervisor, not in the real process.
 public final class DescriptorTable {
     /// `RLIMIT_NOFILE`.
     public static final int LIMIT = 65_536;
@@ -52,7 +53,7 @@ public final class DescriptorTable {
         return put(number, description, closesOnExec);
     }
 
-    /// Gives a description a number, and closes what had it.
+    /// Assigns a number to a description, closing the descriptor that had the number.
     public int put(int number, Description description, boolean closesOnExec) {
         ErrnoException.failIf(number < 0 || number >= LIMIT, Errno.EBADF);
         while (descriptions.size() <= number) {

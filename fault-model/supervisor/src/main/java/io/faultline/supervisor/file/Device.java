@@ -6,9 +6,10 @@ import io.faultline.supervisor.ptrace.ErrnoException;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 
-/// A character device, or the standard output of a host.
+/// An open character device of a simulated host, such as `/dev/null` or `/dev/urandom`, or a
+/// guest's standard output or error stream. Reads and writes go to callbacks and never block.
 public final class Device extends Description {
-    /// One read returns at most so many bytes.
+    /// The maximum number of bytes that one read returns.
     private static final int LONGEST_READ = 1 << 20;
 
     private final FileType type;
@@ -22,7 +23,7 @@ public final class Device extends Description {
         this.sink = sink;
     }
 
-    /// One that discards what is written.
+    /// A device that discards what is written.
     ///
     /// @param source returns up to a number of bytes
     public static Device reading(int flags, IntFunction<byte[]> source) {

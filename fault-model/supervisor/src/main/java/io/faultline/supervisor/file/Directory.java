@@ -1,9 +1,10 @@
 package io.faultline.supervisor.file;
 
-/// An open directory.
+/// A directory that a native guest has opened, real or generated. It can be listed, and serves as
+/// the base of relative paths.
 public interface Directory {
 
-    /// What guests call it now.
+    /// Its current path as guests see it.
     String name();
 
     /// As `getdents64(2)`.

@@ -7,7 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A `struct linux_dirent64`.
+/// One entry of a directory listing, decoded from or encoded as the `struct linux_dirent64` of
+/// `getdents64(2)`.
 record DirectoryEntry(String name, long inode, byte type) {
     private static final int LENGTH = 16;
     private static final int TYPE = 18;

@@ -8,13 +8,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// An `epoll(7)` instance.
+/// A simulated `epoll(7)` instance for native guests, with level-triggered, edge-triggered and
+/// one-shot interests.
 public final class Epoll extends Description {
     private static final int ONE_SHOT = 1 << 30;
     private static final int EDGE_TRIGGERED = 1 << 31;
     private static final long UNREPORTED = -1;
 
-    /// Those that were reported last come last, so that none starves.
+    /// Recently reported entries move to the end, so that none starves.
     private final Map<Key, Interest> interests = new LinkedHashMap<>();
 
     /// Linux identifies an entry by both.

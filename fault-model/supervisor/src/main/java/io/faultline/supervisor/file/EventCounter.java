@@ -4,7 +4,8 @@ import io.faultline.jdk.Errno;
 import io.faultline.supervisor.amd64.Abi;
 import io.faultline.supervisor.ptrace.ErrnoException;
 
-/// An `eventfd(2)`, and the counter of a `timerfd`.
+/// A simulated `eventfd(2)` for native guests: a 64-bit counter that is readable while non-zero. It
+/// also serves as the expiration counter of a `timerfd`.
 public class EventCounter extends Description {
     private final boolean isSemaphore;
     private long count;

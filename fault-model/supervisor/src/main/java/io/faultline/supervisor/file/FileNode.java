@@ -4,7 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// What guests see of a real inode in place of its number and timestamps, and its advisory locks.
+/// The simulated metadata of one inode: a deterministic inode number and virtual timestamps, which
+/// native guests see instead of the real ones, and the file's advisory locks.
 public final class FileNode {
     private final long number;
     private final List<Lock> locks = new ArrayList<>(0);
@@ -43,7 +44,7 @@ public final class FileNode {
         return changed;
     }
 
-    /// Its content has changed.
+    /// Records a change of the file's content.
     ///
     /// @param now in nanoseconds since 1970
     void touch(long now) {

@@ -12,8 +12,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/// A real directory whose contents a host has from its first start on. Each file is copied only
-/// when a guest first opens or changes it, so unused files cost nothing.
+/// A real directory tree that provides the initial files of a simulated host, like a container
+/// image. Each file is copied only when a guest first opens or changes it, so unused files cost
+/// nothing.
 ///
 /// @param mountPoint the guest's name for `source`; empty for the root
 /// @param directories their names as a guest sees them, parents first

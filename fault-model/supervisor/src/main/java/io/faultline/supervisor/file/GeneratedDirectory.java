@@ -7,7 +7,7 @@ import io.faultline.supervisor.ptrace.ErrnoException;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A read-only directory whose entries the supervisor has made, such as `/proc`.
+/// An open read-only directory whose entries the supervisor generates for a guest, such as `/proc`.
 public final class GeneratedDirectory extends SeekableFile implements Directory {
 
     private static final int SEARCHABLE = 0x16D;

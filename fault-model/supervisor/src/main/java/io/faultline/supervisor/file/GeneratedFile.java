@@ -6,7 +6,7 @@ import io.faultline.supervisor.amd64.Abi;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/// A read-only file whose text the supervisor has made, such as one in `/proc`.
+/// An open read-only file whose text the supervisor generates for a guest, such as `/proc/meminfo`.
 public final class GeneratedFile extends SeekableFile {
     private static final int READABLE = 0x124;
 

@@ -20,8 +20,9 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
-/// The operations on a host's files by name. The supervisor performs them on real files, and
-/// announces each change to the disk model.
+/// The path-based file operations (open, stat, mkdir, rename, remove) of a simulated host's native
+/// guests. They are performed on real files, and each change is reported to the simulated disk,
+/// which decides what survives a crash.
 public final class GuestFileSystem {
     private static final int AT_SYMLINK_NOFOLLOW = 0x100;
     private static final int AT_REMOVEDIR = 0x200;
@@ -45,7 +46,7 @@ public final class GuestFileSystem {
     private final Set<Long> descriptors = new HashSet<>();
 
     /// @param clock the time for timestamps, in nanoseconds since 1970
-    /// @param listener told when closing a file has released a lock
+    /// @param listener notified when closing a file has released a lock
     public GuestFileSystem(
             RealSystem real,
             HostFiles files,

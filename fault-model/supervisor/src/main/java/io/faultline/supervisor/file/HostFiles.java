@@ -22,7 +22,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// The files of a host, which outlive its processes.
+/// The file tree of a simulated host that runs native programs; it outlives the host's processes.
+/// It is stored in a real directory, into which the files of a [FileTemplate] are copied lazily,
+/// and it keeps each inode's simulated metadata.
 public final class HostFiles {
     private static final Set<PosixFilePermission> PRIVATE =
             PosixFilePermissions.fromString("rwx------");

@@ -8,7 +8,8 @@ import io.faultline.supervisor.ptrace.ErrnoException;
 
 import java.util.Arrays;
 
-/// A TCP or UDP socket on the simulated network.
+/// A native guest's TCP or UDP socket: adapts a socket of the simulated network to the file
+/// descriptor interface, and adds `MSG_PEEK` and socket timeouts.
 public final class InetSocket extends Description {
     private static final int LONGEST_DATAGRAM = 65_535;
 

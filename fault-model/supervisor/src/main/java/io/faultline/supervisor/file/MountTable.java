@@ -14,8 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Resolves the paths of a host's guests. Besides its own root, a host sees the real machine's
-/// programs and libraries, which it cannot change. The real kernel never resolves a guest's path.
+/// Resolves a native guest's paths to real files. Besides its own root directory, a simulated host
+/// sees the real machine's programs and libraries, read-only. The real kernel never resolves a
+/// guest's path.
 public final class MountTable {
     private static final String ROOT = "/";
     private static final String SHARED_MEMORY = "/dev/shm";
@@ -142,7 +143,7 @@ public final class MountTable {
                 name, name.equals(ROOT) ? files.root() : files.root() + name, Mount.DISK);
     }
 
-    /// What guests call a real file.
+    /// The guest's path for a real path.
     public String name(String path) {
         for (var mount : bound.entrySet()) {
             if (isBelow(mount.getValue(), path)) {

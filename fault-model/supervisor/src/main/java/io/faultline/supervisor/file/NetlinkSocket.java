@@ -10,7 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 
-/// A socket of `rtnetlink(7)`, which lists the host's two interfaces and their addresses.
+/// A simulated `rtnetlink(7)` socket, through which native guests list the host's two network
+/// interfaces (`lo` and `eth0`) and their addresses.
 public final class NetlinkSocket extends Description {
     private static final short NLMSG_DONE = 3;
     private static final short NLM_F_MULTI = 2;

@@ -14,7 +14,8 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.function.IntConsumer;
 
-/// A real file or directory, which the supervisor holds open for a guest.
+/// A regular file or directory that a native guest has opened. The supervisor holds the real
+/// descriptor, performs the reads and writes, and reports changes and syncs to the simulated disk.
 public final class OpenFile extends SeekableFile implements Directory {
     private final GuestFileSystem system;
     private final RealSystem real;
@@ -174,7 +175,7 @@ public final class OpenFile extends SeekableFile implements Directory {
         opened.force(inode, path(), mode, from, length, finished);
     }
 
-    /// Tells the disk that a guest can write to a part of the file through memory.
+    /// Notifies the disk that a guest has mapped a part of the file for writing.
     ///
     /// @param key stands for the mapping's address, and is unique on the host
     public void map(long from, long length, long key) {

@@ -8,7 +8,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 
-/// One end of a pipe.
+/// The read or write end of a simulated pipe between native guests, buffered in the supervisor with
+/// Linux's capacity and atomic write size.
 public final class PipeEnd extends Description {
     /// The default capacity of a pipe, and the size up to which a write is atomic (`pipe(7)`).
     private static final int CAPACITY = 65_536;

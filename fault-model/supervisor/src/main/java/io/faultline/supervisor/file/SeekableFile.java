@@ -6,7 +6,8 @@ import io.faultline.supervisor.ptrace.ErrnoException;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
 
-/// A description with a position.
+/// The base class of a guest's open files and directories that have a file offset. It implements
+/// `read`, `lseek` and directory listing on top of positional reads.
 public abstract class SeekableFile extends Description {
     private static final int SEEK_SET = 0;
     private static final int SEEK_CUR = 1;

@@ -10,7 +10,8 @@ import java.util.Deque;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// A socket of the family `AF_UNIX` (`unix(7)`).
+/// A simulated Unix domain socket (`unix(7)`) for native guests: stream, datagram or sequenced
+/// packet, with descriptor passing. Data is buffered in the supervisor.
 public final class UnixSocket extends Description {
 
     /// The default size of a send buffer.
@@ -209,7 +210,7 @@ public final class UnixSocket extends Description {
         return rights;
     }
 
-    /// Has the next write carry descriptions.
+    /// Attaches descriptions to the next write (`SCM_RIGHTS`).
     public void attach(List<Description> rights) {
         departing = rights;
     }

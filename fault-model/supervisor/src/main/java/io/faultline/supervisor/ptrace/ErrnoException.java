@@ -2,7 +2,8 @@ package io.faultline.supervisor.ptrace;
 
 import io.faultline.jdk.Errno;
 
-/// A system call fails. The guest gets the error number as the call's result.
+/// Thrown by the supervisor to fail a guest's system call with an `errno`. The guest gets the
+/// negated error number as the call's result.
 public final class ErrnoException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

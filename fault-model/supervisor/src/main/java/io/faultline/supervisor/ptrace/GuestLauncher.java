@@ -18,7 +18,8 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 
-/// Starts the first process of a host, traced and filtered, and loads programs into processes.
+/// Starts the first native process of a simulated host under `ptrace` and a seccomp filter, and
+/// loads programs into guest processes (`execve`).
 ///
 /// A JVM cannot run code between `fork` and `exec`. So this spawns a shell that waits for input,
 /// and injects the set-up calls into it. If the JVM dies first, the shell sees the end of its input

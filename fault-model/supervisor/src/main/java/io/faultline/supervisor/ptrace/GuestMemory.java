@@ -8,7 +8,8 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/// The memory of a traced thread. An invalid address fails the guest's call with `EFAULT`.
+/// Reads and writes the memory of a traced guest process with `process_vm_readv` and
+/// `process_vm_writev`. An invalid address fails the guest's call with `EFAULT`.
 public final class GuestMemory {
     private static final int PATH_MAX = 4096;
 

@@ -17,7 +17,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 
-/// Makes system calls of this JVM. Only the thread that has created an instance may use it.
+/// Makes real Linux system calls from the supervisor's JVM through the foreign function API, and
+/// owns the native buffers for their arguments. Only the thread that created an instance may use
+/// it.
 public final class RealSystem implements AutoCloseable {
     /// The size of the [#buffer].
     public static final int BUFFER = 1 << 18;
@@ -47,7 +49,7 @@ public final class RealSystem implements AutoCloseable {
     private final MemorySegment[] paths = {arena.allocate(PATH_MAX), arena.allocate(PATH_MAX)};
     private int nextPath;
 
-    /// Views for bulk copies, which the first-tier compiler makes faster than those of segments.
+    /// Views for bulk copies, which C1 compiles to faster code than copies of segments.
     private final ByteBuffer bufferBytes = buffer.asByteBuffer();
 
     private final LongBuffer wordLongs =

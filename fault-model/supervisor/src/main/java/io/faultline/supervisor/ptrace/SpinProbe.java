@@ -5,11 +5,12 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Optional;
 
-/// Single-steps a thread to find out whether it is in a loop that changes nothing.
+/// Single-steps a native guest thread to find out whether it is busy-waiting, that is, in a loop
+/// that changes nothing.
 ///
-/// Real time decides when a probe begins, so it must leave no trace. Stepping only executes what
-/// the thread would have executed anyway. If all rounds of the loop are equal, the thread is left
-/// at the point of the round that has the smallest registers, which does not depend on when the
+/// Real time decides when a probe begins, so it must have no visible effect. Stepping only executes
+/// what the thread would have executed anyway. If all iterations of the loop are equal, the thread
+/// is left at the point of the loop with the smallest registers, which does not depend on when the
 /// probe began.
 public final class SpinProbe {
     /// The longest round that is recognised, in instructions.

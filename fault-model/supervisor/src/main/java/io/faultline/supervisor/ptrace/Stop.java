@@ -1,6 +1,7 @@
 package io.faultline.supervisor.ptrace;
 
-/// Why a traced thread has stopped.
+/// The decoded wait status of a thread under `ptrace`: whether it stopped at an intercepted system
+/// call, a signal, a `clone` or an `exec`, or is exiting.
 ///
 /// @param status as from `waitpid`
 public record Stop(int status) {

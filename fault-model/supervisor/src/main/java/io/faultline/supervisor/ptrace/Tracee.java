@@ -11,7 +11,8 @@ import java.lang.invoke.MethodHandle;
 import java.nio.ByteBuffer;
 import java.util.function.Predicate;
 
-/// A real thread under `ptrace(2)`. It is stopped except during a call of one of these methods.
+/// Controls one real guest thread through `ptrace(2)`: resumes it, reads its registers, injects
+/// system calls and sets their results. The thread is stopped except during these methods.
 public final class Tracee {
     /// The size of `siginfo_t`.
     public static final int SIGNAL_INFO_SIZE = 128;
@@ -158,7 +159,7 @@ public final class Tracee {
         return real.buffered(Registers.COUNT * Long.BYTES + Registers.FLOATING_POINT_SIZE);
     }
 
-    /// Has the real kernel execute a call for this thread. The thread then needs [#finish] or
+    /// Makes the real kernel execute a call for this thread. The thread then needs [#finish] or
     /// [#restart].
     ///
     /// @return the result, or a negated error number
@@ -244,7 +245,7 @@ public final class Tracee {
         real.call(SystemCall.KILL, tid, SIGKILL);
     }
 
-    /// Lets a dying thread go on, if it is stopped.
+    /// Resumes a dying thread, if it is stopped.
     public void release() {
         real.call(SystemCall.PTRACE, CONT, tid, 0, 0);
     }
