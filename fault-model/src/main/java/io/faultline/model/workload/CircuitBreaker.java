@@ -47,7 +47,7 @@ final class CircuitBreaker {
         return OptionalLong.of(period);
     }
 
-    /// Records the outcome of an admitted request, unless the state has changed since its admission.
+    /// Records the outcome of a request, unless the state has changed since its admission.
     void ended(long admittedIn, boolean isSuccess, long now) {
         if (admittedIn != period) {
             return;
