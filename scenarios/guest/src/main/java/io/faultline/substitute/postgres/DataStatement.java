@@ -12,7 +12,9 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// A query, or a statement that changes rows.
+/// Executes a query or a DML statement (`INSERT`, `UPDATE`, `DELETE`, `MERGE`, `TRUNCATE`) in the
+/// PostgreSQL substitute. It translates the statement for H2, and emulates `FOR UPDATE`,
+/// `ON CONFLICT` and `RETURNING`. After a lock wait, the statement is attempted again.
 final class DataStatement {
 
     private static final Pattern ADVISORY = Pattern.compile("pg_(try_)?advisory_");
@@ -34,8 +36,8 @@ final class DataStatement {
         command = this.statement.get(0).text().toUpperCase(Locale.ROOT);
     }
 
-    /// H2 has no `WITH` before `UPDATE`, `DELETE` or `INSERT`, so a single named query that is used
-    /// once takes the place of its name.
+    /// H2 has no `WITH` before `UPDATE`, `DELETE` or `INSERT`, so a single common table expression
+    /// that is used once is inlined.
     private static Clause withInlinedQuery(Clause statement) {
         int body = statement.skip(3, "materialized");
         if (!statement.has(0, "with")
@@ -193,7 +195,7 @@ final class DataStatement {
                 describe(), rows, command + (command.equals("INSERT") ? " 0 " : " ") + count);
     }
 
-    /// @param rows receives those of `RETURNING`
+    /// @param rows receives the rows of `RETURNING`
     private long change(String sql, List<BoundValue> values, List<Value[]> rows) {
         if (!statement.contains("returning")) {
             return session.h2().update(sql, values);

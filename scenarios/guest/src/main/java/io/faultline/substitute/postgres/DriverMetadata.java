@@ -14,9 +14,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/// Answers pgjdbc's queries for primary keys, foreign keys and indexes, which Hibernate needs to
-/// update a schema. They use set-returning functions that H2 lacks, so each is recognised by its
-/// result columns and replaced, keeping only its conditions on schemas and tables.
+/// Emulates, in the PostgreSQL substitute, pgjdbc's metadata queries for primary keys, foreign keys
+/// and indexes, which Hibernate needs to update a schema. They use set-returning functions that H2
+/// lacks, so each is recognised by its result columns and replaced, keeping only its conditions on
+/// schemas and tables.
 record DriverMetadata(Dialect dialect) {
 
     /// The query in H2's dialect; empty if it is none of these.
@@ -61,7 +62,7 @@ record DriverMetadata(Dialect dialect) {
                         + order);
     }
 
-    /// Those such as `pkn.nspname = $1` and `ct.relname = $2`.
+    /// Extracts the filters such as `pkn.nspname = $1` and `ct.relname = $2`.
     private String conditions(Clause query) {
         var found =
                 new StringBuilder(

@@ -10,8 +10,9 @@ import org.h2.mvstore.MVStoreException;
 import java.util.Comparator;
 import java.util.Set;
 
-/// Translates H2's errors. Only those that PostgreSQL would certainly report too are blamed on the
-/// statement; all others are limitations of the substitute.
+/// Maps H2's exceptions to PostgreSQL errors with a SQLSTATE, or to lock waits. Only errors that
+/// PostgreSQL would certainly report too are blamed on the statement; all others are reported as
+/// limitations of the PostgreSQL substitute.
 final class EngineErrors {
 
     private static final String HOLDER = " is locked by tx ";

@@ -27,7 +27,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// A session of H2 that runs statements in H2's dialect, and fails instead of waiting for a lock.
+/// Wraps one H2 session for the PostgreSQL substitute. It runs already translated statements,
+/// exposes the transaction's row changes, and throws [Blocked] instead of waiting for a lock.
 final class EngineSession {
 
     /// H2 reads a lock timeout of zero as its default, so the field is set directly.

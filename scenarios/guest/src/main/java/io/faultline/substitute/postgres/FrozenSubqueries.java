@@ -3,7 +3,8 @@ package io.faultline.substitute.postgres;
 import java.util.ArrayList;
 import java.util.StringJoiner;
 
-/// Replaces the uncorrelated subqueries of a statement by their current results.
+/// Replaces a statement's uncorrelated subqueries with their current results, so that a retry in
+/// the PostgreSQL substitute does not evaluate them again.
 ///
 /// After a lock wait, PostgreSQL rechecks the locked row but keeps the statement's snapshot for all
 /// else. So two sessions can claim the same job with `UPDATE … WHERE id = (SELECT …)`. Repeating

@@ -26,7 +26,8 @@ import java.util.StringJoiner;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
-/// An in-memory H2 database, built from a redo log. It is used by one thread at a time.
+/// The in-memory H2 database that holds the data of the PostgreSQL substitute. It is built by
+/// replaying the redo log, and used by one thread at a time.
 final class H2Engine {
 
     private static final String OPTIONS =

@@ -4,7 +4,8 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/// Writes and reads the primitive types of PostgreSQL's protocol.
+/// Builds the body of a PostgreSQL wire protocol message from big-endian integers, strings and
+/// length-prefixed fields, and has static methods to read the latter two.
 final class MessageBody {
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();

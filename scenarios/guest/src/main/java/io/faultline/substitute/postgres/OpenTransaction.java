@@ -8,7 +8,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// What a transaction has done so far, beyond what H2 knows of it.
+/// The state of a running transaction in the PostgreSQL substitute, beyond H2's own: redo entries,
+/// savepoints, tables read, and concurrently committed writes. It detects serialization failures
+/// for the repeatable read and serializable isolation levels.
 final class OpenTransaction {
 
     /// @param redo its entry for the redo log
@@ -22,7 +24,7 @@ final class OpenTransaction {
     private final Set<String> named = new HashSet<>();
     private final Set<String> read = new HashSet<>();
 
-    /// What other transactions have committed since its snapshot.
+    /// The writes that other transactions have committed since this one's snapshot.
     private final List<WriteSet> concurrent = new ArrayList<>();
 
     private String isolation = "";

@@ -11,7 +11,9 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 
-/// The substitute for PostgreSQL. A database is created, or recovered, on its first connection.
+/// The main class of the PostgreSQL substitute, a Java server that speaks PostgreSQL's wire
+/// protocol on a simulated host and is backed by H2. It serves each connection on its own thread,
+/// and creates or recovers a database on the first connection to it.
 public final class PostgresServer {
 
     static final int MAX_CONNECTIONS = 100;

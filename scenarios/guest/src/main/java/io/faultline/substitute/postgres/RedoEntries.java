@@ -14,8 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// Encodes and replays the contents of the redo log. Rows are logged by value, so that replay does
-/// not depend on clocks, randomness or the order of concurrent statements.
+/// Encodes and replays the entries of the PostgreSQL substitute's redo log: DDL, row changes and
+/// sequence values. Rows are logged by value, so that replay does not depend on clocks, randomness
+/// or the order of concurrent statements.
 final class RedoEntries {
 
     private static final int DEFINITION = 0;

@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32C;
 
-/// The only durable state of a database: one record for each committed transaction, as length,
-/// checksum and content.
+/// The redo log file that is the only durable state of a database in the PostgreSQL substitute.
+/// Each commit appends and fsyncs one record: length, CRC32C checksum and content.
 final class RedoLog {
 
     private static final int HEADER = 8;
@@ -21,7 +21,7 @@ final class RedoLog {
     private final Path path;
     private FileChannel file;
 
-    /// Where the last record ends that is known to be on the disk.
+    /// The end offset of the last record that is known to be durable.
     private long length = Long.MAX_VALUE;
 
     RedoLog(Path path) {

@@ -3,7 +3,8 @@ package io.faultline.substitute.postgres;
 import org.h2.result.SearchRow;
 import org.h2.table.Table;
 
-/// The effect of one statement on one row.
+/// The before and after images of one row that a statement wrote or locked in the PostgreSQL
+/// substitute, used for redo logging and conflict detection.
 ///
 /// @param key H2's identifier of the row
 /// @param before null if the row was inserted

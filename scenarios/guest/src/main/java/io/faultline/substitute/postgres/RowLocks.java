@@ -8,8 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
 
-/// Takes the locks of `FOR UPDATE`. H2's own would lock every matching row before it applies `ORDER
-/// BY` and `LIMIT`, so that competing consumers of a queue table would never work in parallel.
+/// Implements `SELECT … FOR UPDATE`, with `SKIP LOCKED` and `NOWAIT`, in the PostgreSQL substitute.
+/// H2's own version locks every matching row before it applies `ORDER BY` and `LIMIT`, so competing
+/// consumers of a queue table would never work in parallel.
 ///
 /// @param isExecuted false if the statement is only described
 record RowLocks(Dialect dialect, boolean isExecuted) {

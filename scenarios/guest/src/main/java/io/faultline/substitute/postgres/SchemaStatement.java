@@ -6,7 +6,8 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.StringJoiner;
 
-/// Translates DDL into H2's dialect.
+/// Translates one PostgreSQL DDL statement (`CREATE`, `ALTER`, `DROP` or `COMMENT`) into zero or
+/// more H2 statements, for the PostgreSQL substitute.
 record SchemaStatement(Clause statement, Dialect dialect) {
 
     private static final Set<String> CONSTRAINTS =

@@ -12,7 +12,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The run-time parameters of a session. A setting that would have no effect here is refused.
+/// The run-time parameters (`SET` and `SHOW`) of one session of the PostgreSQL substitute, with
+/// their transactional scoping. Unknown parameters are rejected as unsupported, not ignored.
 final class SessionSettings {
 
     static final String VERSION = "18.0";

@@ -12,8 +12,9 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
-/// One database, as its sessions share it: statements take turns, wait for each other's locks, and
-/// commit through the redo log.
+/// Coordinates all sessions of one database in the PostgreSQL substitute. It runs their statements
+/// one at a time, handles lock waits and deadlock detection, and makes each commit durable in the
+/// redo log before it becomes visible.
 final class SharedDatabase {
 
     /// The SQLSTATE of an I/O error, after which the connection is closed.
@@ -26,7 +27,7 @@ final class SharedDatabase {
     private final AdvisoryLocks advisoryLocks = new AdvisoryLocks();
     private final List<SqlSession> sessions = new ArrayList<>();
 
-    /// For each waiting session, those of which one holds its lock.
+    /// The wait-for graph: for each waiting session, the sessions that may hold its lock.
     private final Map<SqlSession, List<SqlSession>> waiting = new LinkedHashMap<>();
 
     /// Guards all state. It is not held during `fsync`, so a slow disk does not stall readers.

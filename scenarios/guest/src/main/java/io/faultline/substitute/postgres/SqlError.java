@@ -1,6 +1,7 @@
 package io.faultline.substitute.postgres;
 
-/// An error response, with PostgreSQL's SQLSTATE.
+/// An error with a SQLSTATE code that the PostgreSQL substitute sends to its client as an
+/// `ErrorResponse` message.
 final class SqlError extends RuntimeException {
 
     private static final String UNSUPPORTED = "0A000";

@@ -14,8 +14,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/// PostgreSQL functions that H2 lacks or answers differently. H2 calls them by reflection; each
-/// public method is the function with its name in snake case.
+/// Implements the PostgreSQL built-in functions that H2 lacks or evaluates differently, for the
+/// PostgreSQL substitute. H2 calls them by reflection; each public method is the function with its
+/// name in snake case.
 public final class SqlFunctions {
 
     static final String SCHEMA = "faultline_functions";

@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.IntPredicate;
 
-/// Splits text into statements and tokens by PostgreSQL's lexical rules.
+/// Splits SQL text into statements and [SqlToken]s by PostgreSQL's lexical rules, including nested
+/// comments, escape strings and dollar quoting.
 final class SqlLexer {
 
     private static final String OPERATOR_CHARACTERS = "+-*/<>=~!@#%^&|`?";

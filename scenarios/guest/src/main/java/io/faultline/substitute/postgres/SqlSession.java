@@ -14,8 +14,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/// The state of one connection: its settings, and its transaction with PostgreSQL's rules for
-/// beginning, failing and ending one.
+/// The server-side state of one client connection to the PostgreSQL substitute. It dispatches the
+/// statements, holds the session's settings, and follows PostgreSQL's rules for beginning, aborting
+/// and ending transactions.
 final class SqlSession {
 
     private static final Set<String> DATA =

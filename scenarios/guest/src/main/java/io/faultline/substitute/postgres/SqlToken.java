@@ -1,6 +1,7 @@
 package io.faultline.substitute.postgres;
 
-/// A token of SQL. Parentheses and brackets are single tokens that contain their contents.
+/// A lexical token of a SQL statement in the PostgreSQL substitute. A group in parentheses or
+/// brackets is a single token with the nested tokens in `inner`.
 ///
 /// @param text in lower case for a word; without quotes and escapes for a string or quoted name
 record SqlToken(Type type, String text, Clause inner) {

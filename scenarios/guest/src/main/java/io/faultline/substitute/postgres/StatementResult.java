@@ -5,7 +5,7 @@ import org.h2.value.Value;
 
 import java.util.List;
 
-/// The result of a statement.
+/// The columns, rows and command tag that the PostgreSQL substitute returns for one SQL statement.
 ///
 /// @param columns empty if the statement returns no rows
 /// @param tag the command tag, such as `UPDATE 3`

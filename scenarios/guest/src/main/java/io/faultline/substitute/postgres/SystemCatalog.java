@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
 
-/// The parts of `pg_catalog` that pgjdbc, Flyway and Hibernate read. Each relation is written into
-/// the query as a table of constants, so it is never out of date.
+/// Emulates, in the PostgreSQL substitute, the parts of `pg_catalog` that pgjdbc, Flyway and
+/// Hibernate read. Each relation is inlined into the query as a table of constants, so it is never
+/// out of date.
 record SystemCatalog(SqlSession session) {
 
     /// Occurs in every query that reads the catalog.

@@ -27,7 +27,8 @@ import java.util.Locale;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 
-/// PostgreSQL's text representation of values.
+/// Converts between H2 values and the text format of PostgreSQL's wire protocol, including arrays,
+/// intervals and `jsonb`.
 final class TextFormat {
 
     private TextFormat() {}

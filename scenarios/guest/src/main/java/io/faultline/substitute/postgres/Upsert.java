@@ -18,8 +18,9 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.ToLongBiFunction;
 
-/// Executes `INSERT … ON CONFLICT` row by row. If another transaction has inserted the key and not
-/// yet ended, the insert is blocked, and the repeated statement sees the outcome.
+/// Executes `INSERT … ON CONFLICT` row by row in the PostgreSQL substitute. If another open
+/// transaction has inserted the key, the insert blocks, and its retry sees that transaction's
+/// outcome.
 final class Upsert {
 
     private final Dialect dialect;

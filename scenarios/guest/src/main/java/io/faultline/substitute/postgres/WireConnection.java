@@ -21,7 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// One client's connection, in version 3.0 of PostgreSQL's frontend/backend protocol.
+/// Serves one client connection of the PostgreSQL substitute with version 3.0 of the wire protocol:
+/// startup, simple and extended queries, and cancellation.
 final class WireConnection implements Runnable {
 
     private static final int PROTOCOL = 3 << 16;
@@ -210,7 +211,7 @@ final class WireConnection implements Runnable {
         }
     }
 
-    /// A defect of the substitute is its limitation too, and never the application's bug.
+    /// Reports an internal error as unsupported, so that it is never blamed on the application.
     private static SqlError asSqlError(RuntimeException e) {
         return e instanceof SqlError error
                 ? error

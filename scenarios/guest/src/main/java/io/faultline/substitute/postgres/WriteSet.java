@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// What one statement wrote, as far as it can conflict with another transaction. H2 takes no lock
-/// on the parent of a foreign key, so it would let one transaction delete a row while another adds
-/// a reference to it.
+/// The tables, rows and foreign keys that one statement wrote, used by the PostgreSQL substitute to
+/// detect conflicts between transactions. H2 takes no lock on the parent of a foreign key, so it
+/// would let one transaction delete a row while another adds a reference to it.
 ///
 /// @param referenced the parent keys to which it added a reference
 /// @param removed the parent keys that it deleted or changed

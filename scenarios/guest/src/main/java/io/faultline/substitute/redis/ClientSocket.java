@@ -9,10 +9,11 @@ import java.util.Arrays;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/// A socket that a thread of its own reads, so that it knows when the client has left.
+/// The Redis substitute's socket for one client connection. A dedicated thread reads it, so that a
+/// disconnect is noticed even during a blocking command.
 ///
-/// During a blocking command jedis-mock finds that out by sending urgent data, which the simulated
-/// network does not carry.
+/// jedis-mock probes for a disconnect by sending TCP urgent data, which the simulated network does
+/// not carry.
 final class ClientSocket extends Socket {
 
     private final BlockingQueue<byte[]> received = new LinkedBlockingQueue<>();

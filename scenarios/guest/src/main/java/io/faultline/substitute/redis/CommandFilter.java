@@ -17,8 +17,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Stands before jedis-mock: answers the commands about the server, counts changes, and refuses
-/// what jedis-mock lacks or would only pretend to do.
+/// Intercepts every command of the Redis substitute before jedis-mock executes it. It implements
+/// server commands such as `INFO` and `SAVE`, counts changes for snapshots, corrects some replies,
+/// and rejects commands that jedis-mock lacks or only pretends to support.
 final class CommandFilter implements RedisCommandInterceptor {
 
     private static final String VERSION = "7.4.0";
@@ -84,8 +85,8 @@ final class CommandFilter implements RedisCommandInterceptor {
         }
     }
 
-    /// The work of one second. Keys expire when they are read, so they are swept only if a client
-    /// may be waiting for the event.
+    /// Runs once a second to save a due snapshot and expire keys. Keys expire when they are read,
+    /// so they are swept only if a client may be waiting for the event.
     void tick() {
         if (policy.isDue()) {
             save();

@@ -11,8 +11,9 @@ import com.github.fppt.jedismock.storage.OperationExecutorState;
 import java.util.List;
 import java.util.Set;
 
-/// Runs a write, and makes up for what jedis-mock omits when it changes a value in place: it drops
-/// the key's expiry time, and does not tell `WATCH` of removed elements.
+/// Wraps a write command of the Redis substitute to work around two jedis-mock bugs: when it
+/// changes a value in place, it drops the key's expiry time and does not notify `WATCH` of removed
+/// elements.
 record InPlaceWrite(
         OperationExecutorState state, String name, List<Slice> arguments, RedisOperation write)
         implements RedisOperation {

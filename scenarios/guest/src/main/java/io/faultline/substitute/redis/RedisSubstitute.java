@@ -18,7 +18,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/// The substitute for Redis. It loads the last snapshot when it starts, and saves one on `SIGTERM`.
+/// The main class of the Redis substitute, a Java server based on jedis-mock that stands in for
+/// Redis on a simulated host. It loads the last snapshot at startup, and saves one on `SIGTERM`.
 public final class RedisSubstitute {
 
     private static final int BACKLOG = 511;

@@ -6,8 +6,9 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Redis's default persistence, `save 3600 1 300 100 60 10000`: a snapshot after an hour and one
-/// change, five minutes and 100 changes, or a minute and 10,000 changes.
+/// Decides when the Redis substitute saves a snapshot, following Redis's default `save 3600 1 300
+/// 100 60 10000`: after an hour and one change, five minutes and 100 changes, or a minute and
+/// 10,000 changes.
 final class SavePolicy {
 
     private final SnapshotFile file;

@@ -25,7 +25,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32C;
 
-/// The counterpart of `dump.rdb`: the commands that recreate all keys, and their checksum.
+/// The Redis substitute's equivalent of `dump.rdb`: a file with the RESP commands that recreate all
+/// keys, followed by a checksum. It is replaced atomically and replayed at startup.
 record SnapshotFile(Path path) {
 
     static final int DATABASES = 16;

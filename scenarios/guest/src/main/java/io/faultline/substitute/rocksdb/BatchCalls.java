@@ -7,7 +7,8 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/// A `WriteBatch` or `WriteBatchWithIndex`, with its native methods.
+/// Implements the native methods of `WriteBatch` and `WriteBatchWithIndex` in Java, for the RocksDB
+/// substitute. An instance holds one batch's pending changes and savepoints.
 final class BatchCalls {
 
     private final List<KeyChange> changes = new ArrayList<>();

@@ -7,7 +7,8 @@ import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A list of changes in the format of `WriteBatch.data()`, which the log and the tables use too.
+/// Encodes and decodes a list of key changes in RocksDB's `WriteBatch.data()` format. The RocksDB
+/// substitute also uses that format in its write-ahead log and table files.
 ///
 /// @param sequence the sequence number of the first change
 record BatchContents(long sequence, List<KeyChange> changes) {

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 
-/// A column family: its options, its files, and which of its keys changed since the last flush. The
-/// database's lock guards it.
+/// One column family of the RocksDB substitute: its options, its table files, and the keys changed
+/// since the last flush, which play the role of the memtable. The database's lock guards it.
 final class ColumnFamily {
 
     static final String DEFAULT = "default";

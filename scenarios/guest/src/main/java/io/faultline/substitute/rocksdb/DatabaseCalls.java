@@ -12,7 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
-/// The native methods of `RocksDB` and `Checkpoint` that open, change or maintain a database.
+/// Implements the native methods of `RocksDB` and `Checkpoint` that open, change or maintain a
+/// database, for the RocksDB substitute. Reads are delegated to [ReadCalls].
 final class DatabaseCalls {
 
     private static final Pattern VERSION =

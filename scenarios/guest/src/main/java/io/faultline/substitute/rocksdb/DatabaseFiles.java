@@ -12,7 +12,8 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Locale;
 
-/// File operations as native code performs them: they ignore interrupts, and fail with a status.
+/// File I/O helpers for the RocksDB substitute. Like native code, they ignore thread interrupts and
+/// report errors as a RocksDB status.
 ///
 /// RocksDB calls `fdatasync` unless `useFsync` is set. Files here only grow and are renamed only
 /// after their last sync, so the uninterruptible `FileDescriptor.sync` persists the same.

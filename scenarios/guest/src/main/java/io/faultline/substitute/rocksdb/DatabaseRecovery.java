@@ -10,7 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Reads a database from its manifest, tables and logs.
+/// Recovers a database of the RocksDB substitute when it is opened: reads the manifest, loads the
+/// table files, and replays the write-ahead logs according to the `WALRecoveryMode`.
 final class DatabaseRecovery {
 
     /// The values of `WALRecoveryMode`.

@@ -15,7 +15,8 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/// The files of an open database, and the order in which they are written and synced. The
+/// Manages the files of an open database in the RocksDB substitute (write-ahead logs, tables and
+/// manifest), and the order in which flushes, compactions and checkpoints write and sync them. The
 /// database's lock guards it.
 final class DatabaseStorage {
 

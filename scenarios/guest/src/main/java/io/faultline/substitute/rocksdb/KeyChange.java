@@ -1,6 +1,6 @@
 package io.faultline.substitute.rocksdb;
 
-/// One entry of a write batch.
+/// One entry of a write batch in the RocksDB substitute, such as a put, merge or delete.
 ///
 /// @param family the id of its column family
 /// @param value the end of the range for `DELETE_RANGE`; null for kinds without a value

@@ -5,7 +5,8 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.function.Supplier;
 
-/// A comparator of keys.
+/// A named key comparator of the RocksDB substitute: bytewise, reverse bytewise, or one that the
+/// program implements in Java.
 ///
 /// @param name stored in the manifest, so that a database cannot be opened with another order
 record KeyOrder(Supplier<String> name, Comparator<byte[]> comparator) {

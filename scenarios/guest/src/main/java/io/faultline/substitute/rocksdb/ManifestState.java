@@ -11,8 +11,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The files that make up a database. Each record of a manifest holds the complete state, and the
-/// file `CURRENT` names the manifest.
+/// One manifest record of the RocksDB substitute: the sequence number, and the files of each column
+/// family. Each record holds the complete state, and the file `CURRENT` names the active manifest.
 record ManifestState(long sequence, int lastFamilyId, List<Stored> families) {
 
     static final String CURRENT = "CURRENT";

@@ -5,7 +5,8 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/// One of RocksDB's built-in merge operators.
+/// A Java implementation of one of RocksDB's built-in merge operators, such as `stringappend` or
+/// `uint64add`, for the RocksDB substitute.
 @FunctionalInterface
 interface MergeFunction {
 

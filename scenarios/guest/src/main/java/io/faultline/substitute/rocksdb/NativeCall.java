@@ -9,8 +9,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/// One call of a native method. Overloads and versions of rocksdbjni pass the same things in
-/// different positions, so arguments are found by their type.
+/// One intercepted call of a rocksdbjni native method, with helpers to decode its arguments for the
+/// RocksDB substitute. Their positions differ between overloads and versions, so arguments are
+/// found by type.
 ///
 /// @param owner the class that declares the method
 /// @param method its name, without the suffix `Jni` of newer versions

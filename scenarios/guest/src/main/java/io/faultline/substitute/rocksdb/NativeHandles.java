@@ -4,7 +4,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// The objects behind the pointers that the `org.rocksdb` classes hold. Handles are never reused.
+/// Maps the fake native pointers that the `org.rocksdb` classes hold to the Java objects of the
+/// RocksDB substitute. Handles are never reused, so a use after free is detected.
 final class NativeHandles {
 
     private static final long FIRST = 0x7f00_0000_0000L;

@@ -5,8 +5,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/// The native methods of the option classes. An option is implemented, affects only performance, or
-/// is refused when it is set; so is any option that is not known.
+/// Implements the native methods of `Options`, `ReadOptions` and similar classes, for the RocksDB
+/// substitute. An option is accepted if it is implemented or affects only performance; setting any
+/// other option is reported as unsupported.
 final class OptionCalls {
 
     /// Options that change results and are implemented only for their default value.

@@ -3,8 +3,8 @@ package io.faultline.substitute.rocksdb;
 import java.util.HashMap;
 import java.util.Map;
 
-/// The known options that have a getter, with the values that rocksdbjni 9.7 reports for them, or
-/// 11.8 for newer ones.
+/// The default values of the options that the RocksDB substitute knows, as rocksdbjni 9.7 reports
+/// them, or 11.8 for newer options.
 final class OptionDefaults {
 
     private static final Map<String, Object> DATABASE =

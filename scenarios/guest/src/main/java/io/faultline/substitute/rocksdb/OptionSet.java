@@ -5,7 +5,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
-/// The values of an `Options`, `ReadOptions` or similar object. Names are normalised by [#key].
+/// Holds the values of one `Options`, `ReadOptions` or similar object in the RocksDB substitute,
+/// falling back to [OptionDefaults]. Names are normalised by [#key].
 final class OptionSet {
 
     /// Nothing may be set in it.

@@ -5,7 +5,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// The native methods of `RocksDB` that read keys or properties.
+/// Implements the read side of `RocksDB`'s native methods, for the RocksDB substitute: `get`,
+/// `multiGet`, iterators, snapshots and properties.
 final class ReadCalls {
 
     private static final int NOT_FOUND = -1;

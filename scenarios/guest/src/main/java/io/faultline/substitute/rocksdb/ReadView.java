@@ -2,9 +2,10 @@ package io.faultline.substitute.rocksdb;
 
 import java.util.Map;
 
-/// The immutable contents of a database after one write; also a `Snapshot`.
+/// An immutable view of all column families at one sequence number, in the RocksDB substitute.
+/// Reads and iterators use it without locks, and it backs a RocksDB `Snapshot`.
 ///
-/// @param trees by the id of their column family
+/// @param trees the contents, by column family id
 record ReadView(long sequence, Map<Integer, SortedTree> trees) {
 
     SortedTree tree(ColumnFamily family) {

@@ -6,11 +6,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.zip.CRC32C;
 
-/// The contents of a file of checksummed records, up to the first damaged one.
+/// The checksummed record format of the RocksDB substitute's log, table and manifest files. Parsing
+/// yields the records up to the first damaged one, and the kind of damage.
 ///
 /// A record is a marker, the length, its checksum, a marker, the payload, its checksum and a
-/// marker. The markers are not zero, which tells a write that a power failure tore from corrupted
-/// bits.
+/// marker. The markers are not zero, which distinguishes a torn write from corrupted bits.
 record RecordFile(List<byte[]> records, Ending ending) {
 
     private static final byte MARKER = (byte) 0xff;

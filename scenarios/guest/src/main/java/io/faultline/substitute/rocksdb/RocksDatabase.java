@@ -13,8 +13,9 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
-/// An open database. Writes and flushes hold its monitor; reads use an immutable [ReadView] and
-/// never wait.
+/// An open database of the RocksDB substitute, which keeps all data in memory and persists it
+/// through a write-ahead log and table files. Writes and flushes hold its monitor; reads use an
+/// immutable [ReadView] and never wait.
 final class RocksDatabase {
 
     /// How often RocksDB checks whether a full disk has space again.

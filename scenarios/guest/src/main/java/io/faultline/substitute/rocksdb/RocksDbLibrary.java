@@ -4,7 +4,8 @@ import io.faultline.substitute.Substitute;
 
 import java.util.Arrays;
 
-/// The entry point for all native methods of `org.rocksdb`.
+/// The entry point of the RocksDB substitute. In a simulation, all native methods of `org.rocksdb`
+/// are rewritten to call this class, which dispatches them to their Java implementations.
 public final class RocksDbLibrary {
 
     static {

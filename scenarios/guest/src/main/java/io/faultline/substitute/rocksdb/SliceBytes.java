@@ -5,7 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 
-/// A `Slice` or `DirectSlice`, with its native methods.
+/// Implements the native methods of RocksDB's `Slice` and `DirectSlice` over a `ByteBuffer`, for
+/// the RocksDB substitute.
 final class SliceBytes {
 
     /// For a `DirectSlice`, a view of the program's buffer.

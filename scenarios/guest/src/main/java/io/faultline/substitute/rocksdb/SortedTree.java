@@ -4,8 +4,9 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/// An immutable sorted map, so that snapshots and iterators need neither copies nor locks. It is a
-/// treap whose priorities are a hash of the number of earlier insertions.
+/// The immutable sorted map that holds a column family's data in the RocksDB substitute, so that
+/// snapshots and iterators need neither copies nor locks. It is a persistent treap whose priorities
+/// are a hash of the number of earlier insertions.
 final class SortedTree {
 
     /// A key and its value, and the root of a subtree.

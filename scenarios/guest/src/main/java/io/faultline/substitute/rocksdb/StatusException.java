@@ -6,7 +6,8 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/// A failed RocksDB status, which the program receives as a `RocksDBException`.
+/// A failed RocksDB status inside the RocksDB substitute. [RocksDbLibrary] converts it to the
+/// `RocksDBException` that the program receives.
 final class StatusException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// Implements the native methods of RocksDB's `SstFileWriter` in Java, for the simulated RocksDB.
+/// Implements the native methods of RocksDB's `SstFileWriter` in Java, for the RocksDB substitute.
 /// It buffers keys, which must be added in ascending order, and writes them as one table file on
 /// `finish`.
 final class TableWriter {

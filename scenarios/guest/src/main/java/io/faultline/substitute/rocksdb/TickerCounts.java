@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Collectors;
 
-/// Implements the native methods of RocksDB's `Statistics` in Java, for the simulated RocksDB. It
+/// Implements the native methods of RocksDB's `Statistics` in Java, for the RocksDB substitute. It
 /// counts keys and bytes read and written, and syncs of the log; other tickers and all histograms
 /// are 0.
 final class TickerCounts {

@@ -5,7 +5,7 @@ import io.faultline.substitute.rocksdb.SortedTree.Item;
 import java.util.Arrays;
 import java.util.Optional;
 
-/// Implements the native methods of `RocksIterator` in Java, for the simulated RocksDB. It seeks
+/// Implements the native methods of `RocksIterator` in Java, for the RocksDB substitute. It seeks
 /// and steps through a snapshot of one column family's [SortedTree], honouring the iterate bounds
 /// and `prefixSameAsStart`.
 final class TreeCursor {

@@ -5,7 +5,7 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/// One write-ahead log file of the simulated RocksDB. As in RocksDB, a write batch is first
+/// One write-ahead log file of the RocksDB substitute. As in RocksDB, a write batch is first
 /// buffered in the process, then flushed to the operating system, and durable only after a sync.
 final class WriteAheadLog {
 
