@@ -161,7 +161,7 @@ final class Detection {
     }
 
     /// Counts shards that were declared failed during a stall that then ended by itself, as defined
-    /// by [Comebacks].
+    /// by `Comebacks`.
     static Supplier<Tally> unnecessary(Sieve sieve) {
         var count = new long[1];
         var taken = new HashSet<Integer>();
