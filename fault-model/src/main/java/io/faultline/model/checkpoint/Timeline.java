@@ -4,37 +4,38 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The durable checkpoints of a partition, in order, and to which of them it can go back.
+/// The completed checkpoints of one shard, oldest first. It applies the retention policy, and finds
+/// the chain of one full and any incremental checkpoints from which the shard can be restored.
 final class Timeline {
 
     private final long retention;
     private final int most;
     private final List<Point> points = new ArrayList<>();
 
-    /// A durable checkpoint.
+    /// A completed checkpoint.
     ///
     /// @param at when its state was captured
-    /// @param work for how long the partition had worked on that state, in nanoseconds
+    /// @param work the working time that the state contains, in nanoseconds
     /// @param bytes how much was written
-    /// @param full whether it holds all state, not only what has changed since the one before
-    /// @param corrupt whether it cannot be read, as turns out when that is tried
-    /// @param safe from when on a crash does not take it
+    /// @param full whether it holds all state, as opposed to the changes since the previous one
+    /// @param corrupt whether it is unreadable
+    /// @param safe the time from which it survives a crash
     record Point(
             int number, long at, long work, long bytes, boolean full, boolean corrupt, long safe) {}
 
-    /// @param retention how old a checkpoint becomes, in nanoseconds
-    /// @param most how many are kept
+    /// @param retention the maximum age of a checkpoint, in nanoseconds
+    /// @param most the maximum number of checkpoints
     Timeline(long retention, int most) {
         this.retention = retention;
         this.most = most;
     }
 
-    /// The newest, which the next one may be based on.
+    /// The newest checkpoint, which is the base of the next incremental one.
     Optional<Point> newest() {
         return points.isEmpty() ? Optional.empty() : Optional.of(points.getLast());
     }
 
-    /// How many have been written since the last full one, that included.
+    /// The number of checkpoints since the last full one, inclusive.
     int sinceFull() {
         int count = 0;
         for (int i = points.size() - 1; i >= 0; i--) {
@@ -51,7 +52,7 @@ final class Timeline {
         dropUnneeded(point.at());
     }
 
-    /// Drops those that are no longer offered, unless a younger one that is needs them.
+    /// Drops expired checkpoints, unless a retained incremental one depends on them.
     private void dropUnneeded(long now) {
         int first = firstOffered(now);
         while (first > 0 && first < points.size() && !points.get(first).full()) {
@@ -68,8 +69,8 @@ final class Timeline {
         return first;
     }
 
-    /// The newest checkpoint that is not younger than a time, and can be read; everything that has
-    /// to be read for it, the oldest first. Nothing if there is none.
+    /// Returns the chain to read, oldest first, for the newest readable checkpoint taken at or
+    /// before the target time; empty if there is none.
     List<Point> restorable(long target, long now) {
         for (int i = points.size() - 1; i >= firstOffered(now); i--) {
             if (points.get(i).at() <= target) {
@@ -90,17 +91,17 @@ final class Timeline {
         return first < 0 ? List.of() : List.copyOf(points.subList(first, last + 1));
     }
 
-    /// The partition has gone back: what came after that is no longer part of its history.
+    /// Discards the checkpoints after the one to which the shard has rolled back.
     void backTo(Point point) {
         points.removeIf(each -> each.number() > point.number());
     }
 
-    /// The node has crashed, and what was not flushed is gone.
+    /// Discards the checkpoints that were still in the page cache when the node crashed.
     void crash(long now) {
         points.removeIf(each -> each.safe() > now);
     }
 
-    /// The disk is lost.
+    /// Discards all checkpoints, because the disk is lost.
     void clear() {
         points.clear();
     }

@@ -3,8 +3,8 @@ package io.faultline.model.cluster;
 import io.faultline.model.network.Endpoint;
 import io.faultline.model.network.Host;
 
-/// A place in the network beside a node: what cuts off the node cuts it off, but it outlives the
-/// node's crashes.
+/// Base class for a network endpoint that is co-located with a simulated node. It shares the node's
+/// network position, and so its network partitions, but stays up when the node crashes.
 public abstract class Beside implements Host, Endpoint {
 
     private final Node node;

@@ -4,14 +4,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Entities that are moved as a whole, and what was last decided about them.
+/// A bucket and its latest placement. A bucket is a group of data entities that is replicated and
+/// moved between shards as a unit.
 ///
-/// @param id buckets count from 0
-/// @param entities how many they are
-/// @param epoch counts the decisions about the bucket, from 1; those of a later term are higher
-/// @param owner the partition that serves it
-/// @param replicas the partitions that have all that counts as written, in no particular order
-/// @param from the partition that has yet to hand it over to its new owner
+/// @param id the bucket's number, from 0
+/// @param entities the number of entities in it
+/// @param epoch the version of the placement, from 1; higher in each later leadership term
+/// @param owner the shard that serves it
+/// @param replicas the shards that hold replicas, in no particular order
+/// @param from the former owner, while a handover is pending
 public record Bucket(
         int id,
         int entities,
@@ -20,12 +21,12 @@ public record Bucket(
         List<PartitionId> replicas,
         Optional<PartitionId> from) {
 
-    /// The partitions that have a part in it.
+    /// The owner, the replicas, and the former owner during a handover.
     public Stream<PartitionId> parties() {
         return Stream.of(Stream.of(owner), replicas.stream(), from.stream()).flatMap(all -> all);
     }
 
-    /// The same when its new owner serves it.
+    /// Returns this placement with the handover completed.
     public Bucket handedOver() {
         return new Bucket(id, entities, epoch, owner, replicas, Optional.empty());
     }

@@ -6,7 +6,8 @@ import io.faultline.model.Setting;
 import java.time.Duration;
 import java.util.Optional;
 
-/// How entities are divided into buckets, and how many copies of each there are.
+/// The scenario settings for data replication: the number of buckets into which entities are
+/// divided, and how each bucket's replicas are placed, updated and rebuilt.
 public record BucketSettings(
         @Setting("the number of buckets; initially they are spread about evenly over the shards")
                 int count,
@@ -31,7 +32,7 @@ public record BucketSettings(
                         byDefault = "1m")
                 Duration rebuildAfter) {
 
-    /// As many as can be looked after; see the README.
+    /// The largest supported number of buckets.
     public static final int MAX_BUCKETS = 100_000;
 
     public BucketSettings {

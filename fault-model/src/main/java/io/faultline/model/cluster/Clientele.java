@@ -5,10 +5,11 @@ import io.faultline.kernel.entity.Kronos;
 import io.faultline.kernel.entity.NonEvent;
 import io.faultline.model.Turn;
 
-/// The clients of one partition in one place, who ask for operations as often as it owns entities.
+/// Base class of the load generator for one shard at one client location. Its request rate is
+/// proportional to the number of entities that the shard owns.
 ///
-/// They look up how many those are. As long as they are cut off from the node that lists that, they
-/// go by what they know, and look again.
+/// Clients look that number up on the controller's node. While the network cuts them off from that
+/// node, they keep their stale value and retry every second.
 @Entity
 public abstract class Clientele {
 
@@ -18,32 +19,32 @@ public abstract class Clientele {
     private final Node place;
     private long version;
 
-    /// @param place beside which node they are
+    /// @param place the node with which the clients are co-located
     protected Clientele(Partition partition, Node place) {
         this.partition = partition;
         this.place = place;
     }
 
-    /// They ask for what belongs to so many entities from now on.
+    /// Sets the request rate to that of this many entities.
     protected abstract void askFor(int entities);
 
-    /// One of them wants an operation now, besides all that they ask for anyway.
+    /// Issues one extra operation now, in addition to the regular load.
     public abstract void want(Work work);
 
-    /// Whom they ask.
+    /// The shard to which the clients send requests.
     protected final Partition partition() {
         return partition;
     }
 
-    /// Beside which node they are.
+    /// The node with which the clients are co-located.
     @NonEvent
     public final Node place() {
         return place;
     }
 
-    /// They hear how many entities the partition owns, unless they know of a later change.
+    /// Applies a new entity count for the shard, unless a later version is known.
     ///
-    /// @param version counts the changes
+    /// @param version the sequence number of the change
     @NonEvent
     public final void follow(int entities, long version) {
         if (version >= this.version) {
@@ -52,9 +53,9 @@ public abstract class Clientele {
         }
     }
 
-    /// They look up how many entities the partition owns.
+    /// Fetches the shard's entity count, retrying while its source is unreachable.
     ///
-    /// @param from the node where that is listed
+    /// @param from the node that publishes the count
     public void lookUp(int entities, long version, Node from) {
         if (partition.host().network().connects(from, place)) {
             follow(entities, version);

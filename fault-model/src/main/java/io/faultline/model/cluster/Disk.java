@@ -8,8 +8,9 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/// The disk of a node: it writes and reads one thing after another, may be slow, and may do it
-/// wrong. It goes on while the node is paused.
+/// The disk of a simulated node, modelled as a FIFO queue of reads and writes. Faults can slow it
+/// down, or inject I/O errors, silent corruption or lack of space. It keeps working while the node
+/// is paused.
 public final class Disk {
 
     private final Server server;
@@ -22,39 +23,39 @@ public final class Disk {
         this.server = new Server(simulation);
     }
 
-    /// What a disk may do wrong.
+    /// The kinds of disk fault.
     public enum Defect {
-        /// What it has to do ends with an error.
+        /// Reads and writes fail.
         ERROR,
-        /// What it writes cannot be read again, which shows at the next attempt.
+        /// Writes are silently corrupted, which the next read detects.
         CORRUPTION,
-        /// It has no room for anything more: what it has to write ends with an error.
+        /// The disk is full: writes fail.
         FULL
     }
 
-    /// Something that is written or read.
+    /// One read or write, and its outcome.
     public static final class Transfer {
         private final boolean writes;
         private Timer timer;
         private boolean failed;
         private boolean corrupt;
 
-        /// @param writes whether it is written, and not read
+        /// @param writes true for a write, false for a read
         public Transfer(boolean writes) {
             this.writes = writes;
         }
 
-        /// Whether it has ended with an error.
+        /// Whether the transfer ended with an error.
         public boolean hasFailed() {
             return failed;
         }
 
-        /// Whether what was written cannot be read again.
+        /// Whether the written data is corrupt.
         public boolean isCorrupt() {
             return corrupt;
         }
 
-        /// @return whether the defect concerns it
+        /// Applies a defect, and returns whether it affects this transfer.
         private boolean suffers(Defect defect) {
             if (defect == Defect.FULL && !writes) {
                 return false;
@@ -68,14 +69,14 @@ public final class Disk {
         }
     }
 
-    /// @param felt run when something takes longer
+    /// @param felt called when the slowdown delays a transfer
     private record Slowdown(double factor, Runnable felt) {}
 
-    /// Puts something into the queue of what is to be written and read.
+    /// Enqueues a read or write.
     ///
-    /// @param transfer says afterwards what has become of it
-    /// @param nanos how long it takes once its turn has come
-    /// @param call posts exactly one event, for when it is over
+    /// @param transfer receives the outcome
+    /// @param nanos the service time, without the wait in the queue
+    /// @param call must post exactly one event, which runs on completion
     public void take(Transfer transfer, long nanos, int priority, Runnable call) {
         transfers.removeIf(each -> !each.timer.isPending());
         transfer.timer = server.enqueue(nanos, priority, call);
@@ -90,10 +91,10 @@ public final class Disk {
         });
     }
 
-    /// Everything takes so many times as long from now on.
+    /// Multiplies all service times by a factor from now on.
     ///
-    /// @param felt run whenever something does
-    /// @return makes it as much faster
+    /// @param felt called whenever a transfer is delayed
+    /// @return an action that removes the slowdown
     public Runnable slow(double factor, Runnable felt) {
         var slowdown = new Slowdown(factor, felt);
         slowdowns.add(slowdown);
@@ -111,10 +112,10 @@ public final class Disk {
         return slowdowns.stream().mapToDouble(Slowdown::factor).reduce(1, (a, b) -> a * b);
     }
 
-    /// Does something wrong from now on, also with what it has begun.
+    /// Injects a defect, which also affects pending transfers.
     ///
-    /// @param felt run whenever something suffers from it
-    /// @return mends it; what has suffered stays as it is
+    /// @param felt called whenever the defect affects a transfer
+    /// @return an action that removes the defect; earlier damage remains
     public Runnable damage(Defect defect, Runnable felt) {
         if (defect == Defect.ERROR) {
             errorWatchers.forEach(Runnable::run);
@@ -133,7 +134,7 @@ public final class Disk {
         errorWatchers.add(watcher);
     }
 
-    /// Whether anything more can be written.
+    /// Whether the disk has free space.
     public boolean hasRoom() {
         var full = defects.getOrDefault(Defect.FULL, List.of());
         full.forEach(Runnable::run);
@@ -145,22 +146,22 @@ public final class Disk {
         return !defects.getOrDefault(Defect.ERROR, List.of()).isEmpty();
     }
 
-    /// Reads or writes something at once, outside the queue.
+    /// Performs an instantaneous read or write that bypasses the queue.
     ///
-    /// @return whether that has succeeded
+    /// @return whether it succeeded
     public boolean tryTransfer() {
         defects.getOrDefault(Defect.ERROR, List.of()).forEach(Runnable::run);
         return !isFailing();
     }
 
-    /// The node has another disk from now on, of which nothing is wrong.
+    /// Replaces the disk with a healthy one.
     public void renew() {
         slowdowns.clear();
         defects.values().forEach(List::clear);
         server.slow(1);
     }
 
-    /// The node has crashed: nothing more is asked of the disk.
+    /// Drops all pending transfers, because the node has crashed.
     void forget() {
         server.forget();
         transfers.clear();

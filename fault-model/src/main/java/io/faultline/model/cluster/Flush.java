@@ -8,7 +8,8 @@ import io.faultline.model.Shorthand;
 import java.time.Duration;
 import java.util.Optional;
 
-/// How what a node is told gets to its disk before, or after, the node says that it has it.
+/// The scenario settings for how a node flushes (fsyncs) its [Journal]: the latency of a flush,
+/// whether responses wait for it, and what the node does with corrupt data.
 @Shorthand("takes")
 public record Flush(
         @Setting("how long one flush takes; it persists all writes since the previous flush began")
@@ -32,7 +33,7 @@ public record Flush(
                         byDefault = "refuse")
                 OnDamage onDamage) {
 
-    /// What a node does that starts again and cannot read all that it has stored.
+    /// What a node does when it finds corrupt data after a restart.
     public enum OnDamage {
         @Definition("the node stops participating")
         REFUSE,

@@ -13,9 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// What an actor stores on the disk of its node: in one flush after another, each with all that has
-/// come since the one before began. The actor goes on when it is stored, or at once if the settings
-/// say so. Then a crash takes what is not stored yet.
+/// A simulated write-ahead log with group commit, in which an actor persists data on its node's
+/// disk. Each flush covers all writes since the previous flush began.
+///
+/// The writer continues when its entry is durable. With periodic background flushes (see [Flush])
+/// it continues at once, and a crash loses acknowledged entries that were not flushed.
 @Entity
 public final class Journal implements Resident {
 
@@ -27,20 +29,20 @@ public final class Journal implements Resident {
     private List<Entry> leaving = List.of();
     private Optional<Timer> next = Optional.empty();
 
-    // What was answered, and is not there after a crash.
+    // Tracks acknowledged writes that will be missing after a crash.
     private boolean isDamaged;
     private int unreadable;
     private int forgotten;
     private boolean refuses;
 
-    /// Something that is to be stored.
+    /// A pending write.
     ///
-    /// @param kept run in the event in which it is stored for certain
-    /// @param stored posts exactly one event, for when the actor can go on
-    /// @param failed run in the event in which it turns out that it cannot be stored
+    /// @param kept called when the entry becomes durable
+    /// @param stored must post exactly one event, in which the writer continues
+    /// @param failed called when the flush fails
     private record Entry(int priority, Runnable kept, Runnable stored, Runnable failed) {}
 
-    /// @param name that of its writer; names its random stream, too
+    /// @param name the writer's name, which also names the random stream
     public Journal(String name, Node host, Flush settings) {
         this.name = name + ".journal";
         this.host = host;
@@ -48,11 +50,11 @@ public final class Journal implements Resident {
         host.house(this);
     }
 
-    /// Has something stored with the next flush.
+    /// Adds an entry to the next flush.
     ///
-    /// @param kept run in the event in which it is stored so that a crash does not take it
-    /// @param stored posts exactly one event, for when the actor can go on
-    /// @param failed run in the event in which the disk reports an error instead
+    /// @param kept called when the entry becomes durable
+    /// @param stored must post exactly one event, in which the writer continues
+    /// @param failed called instead if the disk reports an error
     @NonEvent
     public void write(int priority, Runnable kept, Runnable stored, Runnable failed) {
         waiting.add(new Entry(priority, kept, stored, failed));
@@ -76,7 +78,7 @@ public final class Journal implements Resident {
         }
     }
 
-    /// It is time for a flush that nothing waits for.
+    /// Starts a periodic background flush.
     public void due() {
         if (leaving.isEmpty()) {
             flush();
@@ -101,7 +103,7 @@ public final class Journal implements Resident {
                         () -> this.flushed(batch, transfer));
     }
 
-    /// The disk is done with a flush.
+    /// Handles the completion of a flush.
     public void flushed(List<Entry> batch, Disk.Transfer transfer) {
         if (leaving != batch) {
             return;
@@ -135,7 +137,7 @@ public final class Journal implements Resident {
         }
     }
 
-    /// Whether it can be read. If not, its writer takes no part.
+    /// Whether the journal is readable. If not, its writer stops participating.
     @NonEvent
     public boolean isReadable() {
         return !refuses;
@@ -147,7 +149,7 @@ public final class Journal implements Resident {
         return host;
     }
 
-    /// What was on its way to the disk never gets there, unless the node has stopped in good order.
+    /// Loses the unflushed entries, unless the node has shut down cleanly.
     @Override
     @NonEvent
     public void nodeCrashed() {
@@ -162,7 +164,7 @@ public final class Journal implements Resident {
         waiting = new ArrayList<>();
     }
 
-    /// What was stored is read.
+    /// Recovers the journal, and reports corruption and lost acknowledged writes.
     @Override
     @NonEvent
     public void nodeRestarted() {

@@ -25,12 +25,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/// Stores buckets for a partition, its own and replicas of others, and serves those that it was
-/// last told to own.
+/// The actor that stores one shard's data buckets, both owned ones and replicas, and serves those
+/// that a controller last assigned to it. It also hands buckets over and replicates writes.
 ///
-/// What is stored outlives a crash, and is lost with the machine. After a crash nothing is served
-/// before a controller has said how things stand. A partition that cannot be told goes on serving
-/// what it had.
+/// Stored buckets survive a crash, and are lost with the disk. After a crash the shard serves
+/// nothing until it receives a new assignment. A shard that no controller can reach keeps serving
+/// its old buckets.
 @Entity
 public final class Keeper extends Actor {
 
@@ -40,24 +40,24 @@ public final class Keeper extends Actor {
     private final List<Keeper> all;
     private final Copies copies;
 
-    // On the disk: the buckets as they were last decided about, until when what was written to each
-    // is there for certain, and by which order those came that were not there from the start.
+    // Durable state: each bucket's last known placement, the time up to which its writes are
+    // complete here, and the order with which each bucket that was copied here arrived.
     private final SortedMap<Integer, Bucket> stored = new TreeMap<>();
     private final Map<Integer, Long> complete = new HashMap<>(); // never iterated
     private final Map<Integer, Long> orders = new HashMap<>(); // never iterated
     private final Map<PartitionId, Long> heard = new HashMap<>(); // never iterated
     private long version;
 
-    // In memory: what it serves, and which partitions have handed it over.
+    // Volatile state: the buckets being served, and which shards handed them over.
     private final SortedSet<Integer> served = new TreeSet<>();
     private final Map<Integer, PartitionId> givers = new HashMap<>(); // never iterated
     private final Map<Integer, Arrival> arriving = new HashMap<>(); // never iterated
     private SortedSet<PartitionId> followers = new TreeSet<>();
 
-    // Counts what the partition and its clients were told, before a crash as well as after it.
+    // The version of the load updates sent to the shard and its clients; survives crashes.
     private long told;
 
-    /// A copy of which batches have arrived.
+    /// The batches received so far of an incoming bucket copy.
     private static final class Arrival {
         final long order;
         final Set<Integer> batches = new HashSet<>(); // never iterated
@@ -90,7 +90,7 @@ public final class Keeper extends Actor {
         followers = followers();
     }
 
-    /// Has each partition store what concerns it at the start.
+    /// Creates the store of each shard, with its initial buckets.
     public static void settle(
             List<Partition> partitions,
             Function<PartitionId, List<Bucket>> buckets,
@@ -105,7 +105,7 @@ public final class Keeper extends Actor {
         }
     }
 
-    /// Says which buckets the partition owns, and begins to send what is written to them.
+    /// Records the shard's initial buckets, and starts replicating writes.
     @NonEvent
     public void start() {
         for (var bucket : stored.values()) {
@@ -117,7 +117,7 @@ public final class Keeper extends Actor {
         awaitWrites();
     }
 
-    // What it is told.
+    // Message handling.
 
     @Override
     protected void handle(Message message) {
@@ -169,8 +169,8 @@ public final class Keeper extends Actor {
         changed();
     }
 
-    /// Whether the partition serves a bucket, and no other has served it meanwhile that is now to
-    /// hand it over.
+    /// Whether the shard serves a bucket, with no handover pending from another shard that has
+    /// served it in the meantime.
     private boolean isServedSince(Bucket bucket) {
         var giver = Optional.ofNullable(givers.get(bucket.id()));
         return served.contains(bucket.id())
@@ -214,7 +214,7 @@ public final class Keeper extends Actor {
         copies.remove(bucket);
     }
 
-    /// Until when all that was written to a bucket is here.
+    /// Returns the time up to which this shard has all writes to a bucket.
     private long until(Bucket before) {
         boolean isReplica = before.replicas().contains(id);
         boolean isOwner = before.owner().equals(id) && before.from().isEmpty();
@@ -226,7 +226,7 @@ public final class Keeper extends Actor {
                 isReplica ? heard.getOrDefault(before.owner(), 0L) : 0);
     }
 
-    /// The load of the partition is what it serves, and controllers are to know what is stored.
+    /// Updates the shard's load from the served buckets, and reports the stored ones.
     private void changed() {
         followers = followers();
         int entities = served.stream().mapToInt(bucket -> stored.get(bucket).entities()).sum();
@@ -234,8 +234,8 @@ public final class Keeper extends Actor {
         answer();
     }
 
-    /// A controller has decided which buckets are here, and has listed it. Clients look there
-    /// unless the partition hears of it, and tells them.
+    /// Publishes a controller's assignment for this shard. Clients look it up there, in case the
+    /// shard does not receive it and notify them.
     ///
     /// @param from the node of the controller
     @NonEvent
@@ -259,15 +259,15 @@ public final class Keeper extends Actor {
         partition.tell(new Message.StoredBuckets(id, List.copyOf(stored.values()), version));
     }
 
-    // Copies.
+    // Bucket copies.
 
-    /// A bucket as it is stored here, if it is.
+    /// Returns the locally stored placement of a bucket, if any.
     @NonEvent
     public Optional<Bucket> stored(int bucket) {
         return Optional.ofNullable(stored.get(bucket));
     }
 
-    /// A batch of a copy has arrived. One that comes twice counts once.
+    /// Stores one batch of a bucket copy. Duplicates are ignored.
     public void store(Message.Transfer batch, Message.Copy copy) {
         var bucket = copy.bucket();
         var arrival =
@@ -291,7 +291,7 @@ public final class Keeper extends Actor {
         }
     }
 
-    // What is written.
+    // Replication of writes.
 
     private SortedSet<PartitionId> followers() {
         var replicas = new TreeSet<PartitionId>();
@@ -304,7 +304,7 @@ public final class Keeper extends Actor {
                 period -> whileUp(period.toNanos(), Turn.DELIVERY.of(id), () -> this.sendWrites()));
     }
 
-    /// It is time to send what was written to those who have replicas.
+    /// Sends the latest writes to the replicas, for asynchronous replication.
     public void sendWrites() {
         long now = Kronos.currentTime();
         for (var follower : followers) {
@@ -313,7 +313,7 @@ public final class Keeper extends Actor {
         awaitWrites();
     }
 
-    // What becomes of its node.
+    // Node lifecycle.
 
     @Override
     @NonEvent

@@ -2,12 +2,12 @@ package io.faultline.model.cluster;
 
 import io.faultline.kernel.entity.Entity;
 
-/// Has partitions begin at their times. It is on no node, so a pause of a node does not keep the
-/// clients of its partitions from asking.
+/// The simulation entity whose events start each shard at its scheduled time. It belongs to no
+/// node, so pausing a node does not keep the clients of its shards from sending requests.
 @Entity
 public class Opening {
 
-    /// A partition begins to work, and its clients begin to ask.
+    /// Starts a shard and its clients.
     public void open(Partition partition) {
         partition.open();
     }

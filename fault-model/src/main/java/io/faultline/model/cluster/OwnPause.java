@@ -5,8 +5,9 @@ import io.faultline.model.Setting;
 
 import java.time.Duration;
 
-/// What a watcher does after a pause of its own, in which all others have seemed silent: for a
-/// while it accuses no partition, until it has read what came meanwhile.
+/// The settings with which a failure detector compensates for its own pauses, such as long garbage
+/// collections. After a pause every shard seems silent, so the detector suspects none for a grace
+/// period, in which it can process the queued heartbeats.
 public record OwnPause(
         @Setting(
                         value =

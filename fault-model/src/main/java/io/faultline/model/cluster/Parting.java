@@ -4,13 +4,14 @@ import io.faultline.kernel.SimTime;
 
 import java.util.List;
 
-/// How cuts divide the nodes, from an instant on until the next parting.
+/// A snapshot of how network partitions divide the nodes, valid from one instant until the next
+/// snapshot.
 ///
-/// @param sides nodes that all cuts treat alike; all nodes are on one side if the network is whole
-/// @param closed which sides do not reach which others
+/// @param sides the groups of nodes that all cuts treat alike; one group if the network is whole
+/// @param closed the blocked directions between sides
 public record Parting(SimTime since, List<List<NodeId>> sides, List<Way> closed) {
 
-    /// From one side to another, by their positions.
+    /// A direction from one side to another, by their indexes.
     public record Way(int from, int to) {}
 
     public Parting {
@@ -27,8 +28,8 @@ public record Parting(SimTime since, List<List<NodeId>> sides, List<Way> closed)
         return sides.equals(other.sides) && closed.equals(other.closed);
     }
 
-    /// Adds it to those before it if it differs from the last one. What lasted for no time is
-    /// forgotten.
+    /// Appends this snapshot to a history if it differs from the last one. A snapshot that lasted
+    /// no time is dropped.
     void addTo(List<Parting> before) {
         if (!before.isEmpty() && before.getLast().since.equals(since)) {
             before.removeLast();

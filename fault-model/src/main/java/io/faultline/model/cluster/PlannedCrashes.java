@@ -7,7 +7,8 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/// The kills and crashes of a run that are scheduled but have not happened yet.
+/// An index of the kills and crashes that are scheduled in a run but have not happened yet, for
+/// looking up whether a node is about to crash.
 public final class PlannedCrashes {
 
     private final NavigableMap<Long, List<Predicate<Node>>> byTime = new TreeMap<>();

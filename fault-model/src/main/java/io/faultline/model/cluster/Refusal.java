@@ -1,15 +1,15 @@
 package io.faultline.model.cluster;
 
-/// What the partitions of a node refuse to do for clients, beside what they refuse while operations
-/// are paused.
+/// Which client operations the shards of a node currently reject, independently of any pause of
+/// operations: none, writes only, or all.
 public enum Refusal {
     NOTHING,
-    /// Operations that write.
+    /// Only writes.
     WRITES,
     /// All operations.
     ALL;
 
-    /// Whether it is refused what a client asks for.
+    /// Whether a read or write is rejected.
     boolean concerns(boolean writes) {
         return this == ALL || this == WRITES && writes;
     }

@@ -6,10 +6,11 @@ import io.faultline.model.network.Endpoint;
 import io.faultline.model.network.Envelope;
 import io.faultline.model.network.Message;
 
-/// Answers for a node, and starts what has crashed on it if it may. It is silent while nothing
-/// could be started, and while the node is paused.
+/// A simulated process supervisor on a node. It responds to the coordinator's pings, and restarts
+/// the crashed node if it is allowed to. It does not respond while the node is paused, or is down
+/// and cannot be restarted.
 ///
-/// It is no partition, so it answers beside the queue of the node.
+/// It is not a shard, so its responses bypass the node's work queue.
 @Entity
 public class Supervisor implements Hosted {
 
@@ -18,7 +19,7 @@ public class Supervisor implements Hosted {
     private final boolean mayStart;
     private final Place place;
 
-    /// Where it is found in the network: where its node is, but also when that is down.
+    /// The supervisor's network endpoint: co-located with its node, but can outlive a crash.
     private final class Place extends Beside {
 
         Place() {
@@ -41,8 +42,8 @@ public class Supervisor implements Hosted {
         }
     }
 
-    /// @param coordinator who is answered
-    /// @param mayStart whether it starts what has crashed; if not, it answers while the node is up
+    /// @param coordinator the receiver of its responses
+    /// @param mayStart whether it restarts the node; if not, it responds only while the node is up
     public Supervisor(Node host, Endpoint coordinator, boolean mayStart) {
         this.host = host;
         this.coordinator = coordinator;
@@ -56,7 +57,7 @@ public class Supervisor implements Hosted {
         return host;
     }
 
-    /// Starts the node if it is down and that may be.
+    /// Restarts the node if it is down and restarting is allowed.
     @NonEvent
     public void start() {
         if (mayStart) {
@@ -64,19 +65,19 @@ public class Supervisor implements Hosted {
         }
     }
 
-    /// Where it is asked.
+    /// The endpoint that receives pings.
     @NonEvent
     public Endpoint place() {
         return place;
     }
 
-    /// Whether it could answer, if it is not paused.
+    /// Whether the supervisor is running, ignoring pauses.
     @NonEvent
     public boolean isThere() {
         return place.isUp();
     }
 
-    /// A question reaches the node.
+    /// Responds to a ping.
     public void asked(Envelope envelope) {
         if (host.network().arrives(envelope)
                 && envelope.message() instanceof Message.Ping(var partition, var number)) {

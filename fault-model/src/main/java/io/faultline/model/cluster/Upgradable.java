@@ -1,6 +1,7 @@
 package io.faultline.model.cluster;
 
-/// A resident whose code can be replaced while its node is down.
+/// A component on a simulated node, such as a program, whose software version can be replaced while
+/// the node is down, as in a rolling upgrade.
 public interface Upgradable extends Resident {
 
     /// Selects the version that runs from the next start on.

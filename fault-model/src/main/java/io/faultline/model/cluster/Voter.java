@@ -1,12 +1,13 @@
 package io.faultline.model.cluster;
 
-/// Something that votes on its node, and can be made to lie about it.
+/// A component on a simulated node that casts votes, and that a Byzantine fault can make vote
+/// incorrectly.
 public interface Voter extends Resident {
 
-    /// Has it vote against what it should from now on.
+    /// Makes the voter cast wrong votes from now on.
     ///
-    /// @param times how often it sends each vote
-    /// @param takesEffect to be run whenever it does so
-    /// @return has it vote as it should again
+    /// @param times how many times it sends each vote
+    /// @param takesEffect called for each wrong vote
+    /// @return an action that restores honest voting
     Runnable lie(int times, Runnable takesEffect);
 }

@@ -2,13 +2,14 @@ package io.faultline.model.cluster;
 
 import java.util.Set;
 
-/// Something that watches other nodes from its own, and can be made to lie about them.
+/// A component on a simulated node that monitors other nodes, and that a Byzantine fault can make
+/// conceal their failures.
 public interface Witness extends Resident {
 
-    /// Has it say nothing from now on when it finds that some nodes are silent.
+    /// Suppresses all reports that some nodes are silent, from now on.
     ///
-    /// @param nodes their positions
-    /// @param takesEffect to be run whenever there would be something to say
-    /// @return has it say again what it finds
+    /// @param nodes the indexes of those nodes
+    /// @param takesEffect called whenever a report is suppressed
+    /// @return an action that restores honest reporting
     Runnable coverUp(Set<Integer> nodes, Runnable takesEffect);
 }

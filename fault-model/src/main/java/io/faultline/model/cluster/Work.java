@@ -1,7 +1,7 @@
 package io.faultline.model.cluster;
 
-/// What an operation takes.
+/// The cost and type of one client operation on a simulated shard.
 ///
-/// @param nanos how long a node needs for it
-/// @param writes whether it does not only read
+/// @param nanos its service time on a node
+/// @param writes true for a write, false for a read
 public record Work(long nanos, boolean writes) {}

@@ -7,8 +7,8 @@ import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
 
-/// The [Workers] of one partition, and the operations that wait for one of them, in the order of
-/// arrival.
+/// The simulated request pool of one shard: a fixed number of workers and a FIFO queue of waiting
+/// operations. It applies the queue limit and load shedding that [Workers] configures.
 final class WorkerPool {
 
     private final Workers settings;
@@ -16,11 +16,11 @@ final class WorkerPool {
     private final Queue<Job> waiting = new ArrayDeque<>();
     private int busy;
 
-    /// An operation.
+    /// A client operation.
     ///
-    /// @param nanos how long a worker needs for it
-    /// @param deadline when its client no longer waits for it
-    /// @param done posts exactly one event, for when it is done
+    /// @param nanos its service time
+    /// @param deadline when its client times out
+    /// @param done must post exactly one event, which runs on completion
     record Job(long arrived, long nanos, long deadline, int priority, Runnable done) {}
 
     WorkerPool(Workers settings, Node host) {
@@ -28,7 +28,7 @@ final class WorkerPool {
         this.host = host;
     }
 
-    /// Why an operation that came now would be refused, if it would.
+    /// Returns why an operation arriving now would be shed; empty if it would be admitted.
     Optional<ShedCause> refusal() {
         if (busy < settings.count()) {
             return Optional.empty();
@@ -42,7 +42,7 @@ final class WorkerPool {
                 .map(_ -> ShedCause.OVERLOAD);
     }
 
-    /// Takes an operation that is not refused.
+    /// Starts or enqueues an admitted operation.
     void take(Job job) {
         if (busy < settings.count()) {
             begin(job);
@@ -56,9 +56,9 @@ final class WorkerPool {
         host.work(job.nanos(), job.priority(), job.done());
     }
 
-    /// A worker is done, and begins with what has waited longest.
+    /// Frees a worker, which starts the oldest waiting operation.
     ///
-    /// @return how many operations it has dropped before that
+    /// @return the number of expired operations that were dropped first
     int next() {
         busy--;
         int dropped = 0;
@@ -73,7 +73,7 @@ final class WorkerPool {
         return dropped;
     }
 
-    /// Forgets everything that it was to do.
+    /// Drops all running and waiting operations.
     void forget() {
         waiting.clear();
         busy = 0;

@@ -7,7 +7,8 @@ import io.faultline.model.Shorthand;
 import java.time.Duration;
 import java.util.Optional;
 
-/// Workers of a partition that do operations and nothing else, beside all other work of the node.
+/// The scenario settings for each shard's pool of request workers: its size, queue limit and load
+/// shedding. The workers serve only client operations, concurrently with the node's other work.
 @Shorthand("count")
 public record Workers(
         @Setting("the number of operations that each shard serves concurrently") int count,

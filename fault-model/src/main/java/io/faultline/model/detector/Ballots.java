@@ -9,8 +9,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// What a watcher finds of those that it watches, and whom others accuse who tell it in passing.
-/// Knows no clock and no network.
+/// One failure monitor's tally of accusations, for deciding by quorum that a shard has failed.
+///
+/// For each watched shard it holds the monitor's own finding, and the unexpired accusations that
+/// other monitors have reported. It uses no clock or network.
 final class Ballots {
 
     private final int needed;
@@ -19,8 +21,8 @@ final class Ballots {
     private final boolean[] isSettled; // once most agree, until it finds something anew
     private final List<Map<PartitionId, Long>> others = new ArrayList<>(); // have no order
 
-    /// @param needed how many others have to accuse a partition besides
-    /// @param watched the ranks of the partitions that it watches
+    /// @param needed how many other monitors must also accuse a shard
+    /// @param watched the ranks of the watched shards
     Ballots(int needed, int[] watched) {
         this.needed = needed;
         this.watched = watched;
@@ -42,18 +44,18 @@ final class Ballots {
         isSettled[at] = false;
     }
 
-    /// What it finds itself, now that most agree.
+    /// Marks a shard as decided by the quorum, and returns this monitor's own finding.
     Finding settle(int at) {
         isSettled[at] = true;
         return own[at];
     }
 
-    /// Whether it needs no others.
+    /// Whether this monitor needs no other accusations.
     boolean decidesAlone() {
         return needed == 0;
     }
 
-    /// Whom it accuses itself.
+    /// The shards that this monitor accuses.
     List<PartitionId> accused() {
         var accused = new ArrayList<PartitionId>();
         for (int at = 0; at < own.length; at++) {
@@ -64,10 +66,10 @@ final class Ballots {
         return accused;
     }
 
-    /// Another one says whom it accuses; what it said before is void.
+    /// Records another monitor's accusations, replacing its earlier ones.
     ///
-    /// @param until when that is too old
-    /// @return the partitions, by their places, that so many accuse now as are needed
+    /// @param until when they expire
+    /// @return the indexes in `watched` of the shards that now have a quorum of accusers
     List<Integer> hear(Message.Accused said, long now, long until) {
         var agreed = new ArrayList<Integer>();
         for (int at = 0; at < own.length; at++) {

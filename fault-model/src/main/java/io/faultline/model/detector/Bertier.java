@@ -7,8 +7,8 @@ import io.faultline.model.Unwrapped;
 
 import java.time.Duration;
 
-/// Expects heartbeats as [NfdE] does, and learns by itself how much later they may come: from how
-/// wrong it was about the last ones, as TCP learns its time-outs.
+/// Bertier's adaptive failure detector. It predicts heartbeat arrivals as [NfdE] does, and derives
+/// the safety margin from recent prediction errors, as TCP does for its retransmission timeout.
 ///
 /// Source: Bertier, Marin & Sens, _Implementation and performance evaluation of an adaptable
 /// failure detector_, DSN 2002; defaults as in a [ZooKeeper with that
@@ -68,7 +68,7 @@ public record Bertier(
         private long last;
         private long patience;
 
-        /// Before anything is known, a heartbeat may be a period late.
+        /// Starts with a margin of one heartbeat period.
         @Override
         public void begin(long now) {
             arrivals.begin(now);

@@ -2,8 +2,8 @@ package io.faultline.model.detector;
 
 import io.faultline.model.Definition;
 
-/// What those who ask a partition make of it that its process is gone and its machine has closed
-/// the connections.
+/// How a probing failure detector reacts when a shard's process dies and the OS of its machine
+/// closes the connections.
 public enum ClosedConnection {
     @Definition("the watcher does not notice")
     UNNOTICED,

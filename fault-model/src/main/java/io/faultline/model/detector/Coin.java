@@ -5,7 +5,8 @@ import io.faultline.model.Definition;
 import io.faultline.model.Probability;
 import io.faultline.model.Setting;
 
-/// Until a coin says so, which the member tosses after each message.
+/// The "coin" rule for stopping gossip: after each message, a member stops forwarding an update
+/// with a fixed probability.
 ///
 /// Source: Demers et al., _Epidemic algorithms for replicated database maintenance_, PODC 1987.
 @Definition(

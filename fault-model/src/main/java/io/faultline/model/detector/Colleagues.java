@@ -7,27 +7,28 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/// Those who watch beside a watcher, as addresses of messages.
+/// One failure monitor's directory of its peer monitors, to which it sends accusations and requests
+/// for a second opinion.
 ///
-/// @param all who watch on behalf of a partition, by rank
-/// @param replicas who watch on behalf of a replica, and have no vote
-/// @param self for whom the one watches who knows them
+/// @param all the monitor of each shard, by rank
+/// @param replicas the monitors of replicas, which have no vote
+/// @param self the shard whose monitor owns this directory
 record Colleagues(List<Optional<PeerMonitor>> all, List<PeerMonitor> replicas, PartitionId self) {
 
-    /// There are no watchers beside the coordinator.
+    /// The empty directory, for when only the coordinator monitors.
     static final Colleagues NONE = new Colleagues(List.of(), List.of(), new PartitionId(0));
 
-    /// Who watches on behalf of a partition.
+    /// Returns the monitor that acts for a shard.
     Optional<PeerMonitor> of(PartitionId partition) {
         return partition.rank() < all.size() ? all.get(partition.rank()) : Optional.empty();
     }
 
-    /// Who watches on behalf of a replica.
+    /// Returns the monitor that acts for a replica.
     Optional<PeerMonitor> replica(int number) {
         return number < replicas.size() ? Optional.of(replicas.get(number)) : Optional.empty();
     }
 
-    /// One that chance chooses of those that watch a partition as well.
+    /// Chooses at random another monitor that also watches a shard.
     Optional<PeerMonitor> another(PartitionId partition, RandomStream choices) {
         var others =
                 IntStream.range(0, all.size())

@@ -10,9 +10,8 @@ import io.faultline.model.recovery.Coordinator;
 import java.time.Duration;
 import java.util.List;
 
-/// Notices at once that a partition crashed, since its operating system closes its connections, and
-/// leaves all other silence to another detector: that of machines that are gone, of pauses and of
-/// the network.
+/// A failure detector that notices a crashed shard as soon as its OS closes its connections. It
+/// delegates all other failures (dead machines, pauses, network faults) to a second detector.
 @Definition(
         "a shard whose process dies is declared failed as soon as its closed connections are"
             + " noticed. The `silence` detector covers everything else: dead machines, pauses and"
@@ -37,7 +36,7 @@ public record Connections(
                 Distribution after)
         implements FailureDetector {
 
-    /// What follows from closed connections.
+    /// The status that a shard gets when its connections close.
     public enum Verdict {
         @Definition("the shard is declared failed")
         FAILED,

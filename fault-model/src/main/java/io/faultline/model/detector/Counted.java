@@ -5,7 +5,8 @@ import io.faultline.model.Definition;
 import io.faultline.model.Require;
 import io.faultline.model.Setting;
 
-/// Until it has told so many.
+/// The counter rule for stopping gossip: a member forwards an update a fixed number of times, which
+/// grows with the logarithm of the group size.
 @Definition(
         "the member forwards an update to `factor` others for each power of ten in the member"
                 + " count")

@@ -11,9 +11,9 @@ import io.faultline.model.recovery.Coordinator;
 import java.time.Duration;
 import java.util.List;
 
-/// Has heartbeats spread from member to member: all nodes, that of the coordinator included, tell
-/// each other of the newest ones, so that each has few messages to send however many there are.
-/// Another detector judges the silence of those of whom no new heartbeat is heard.
+/// A gossip-style failure detector. All nodes, including the coordinator's, periodically exchange
+/// their newest heartbeat counters with random peers, so each sends few messages at any group size.
+/// A second detector decides when a counter has been unchanged for too long.
 ///
 /// Source: van Renesse, Minsky & Hayden, _A gossip-style failure detection service_, Middleware
 /// 1998.
@@ -62,8 +62,8 @@ public record Gossip(
         return silence.heartbeat();
     }
 
-    /// News of a partition may come half as often as its heartbeats, and the last of them goes
-    /// round for a while.
+    /// Allows for updates that arrive at half the heartbeat rate, and for the time that the last
+    /// heartbeat takes to spread.
     @Override
     public Duration detection() {
         return silence.detection().multipliedBy(2).plus(heartbeat().multipliedBy(UNLIKELY_PERIODS));
@@ -83,7 +83,7 @@ public record Gossip(
         return new GossipListeners(silence.listenFor(coordinator, healing, hosts), hosts.size());
     }
 
-    /// A controller hears what the member on its node hears.
+    /// A controller uses the view of the member on its node.
     @Override
     public HeartbeatListeners listenBeside(
             Coordinator controller, Healing healing, int partitions) {
@@ -104,7 +104,7 @@ public record Gossip(
         GroupMember.begin(GossipMember.class, partition, host, late + host.phase(heartbeat()));
     }
 
-    /// What one member of [Gossip] gets for telling another.
+    /// Whether a [Gossip] exchange is one-way or two-way.
     public enum GossipStyle {
         @Definition("a member sends its state to the other member")
         PUSH,

@@ -6,10 +6,10 @@ import io.faultline.model.cluster.PartitionId;
 import java.util.List;
 import java.util.Optional;
 
-/// Monitors who hear of heartbeats by the members of [Gossip] on their nodes, and not from the
-/// partitions.
+/// The heartbeat monitors of the [Gossip] failure detector. They are subscribed to the gossip
+/// member on their own node, instead of receiving heartbeats directly from the shards.
 ///
-/// @param monitors who they are
+/// @param monitors the wrapped monitors
 record GossipListeners(HeartbeatListeners monitors) implements HeartbeatListeners {
 
     GossipListeners(HeartbeatListeners monitors, int partitions) {

@@ -14,10 +14,12 @@ import io.faultline.model.network.Message;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Sends heartbeats of its own and passes on those of others, as [Gossip] says.
+/// The actor for one member of the [Gossip] failure detector. In each period it increments its own
+/// heartbeat counter and exchanges its table of counters with random peers. It reports each newer
+/// counter to the monitors on its node.
 ///
-/// A member that has started again does not know how old is what it hears first of another: only
-/// the next heartbeat shows that the other is alive.
+/// After a restart, a member does not know the age of the first counter that it receives for a
+/// peer: only the next increase shows that the peer is alive.
 @Entity
 public class GossipMember extends GroupMember {
 
@@ -53,13 +55,13 @@ public class GossipMember extends GroupMember {
         return host.resident(GossipMember.class, _ -> true);
     }
 
-    /// Tells a monitor on its node of the heartbeats of a partition.
+    /// Subscribes a monitor on this node to the heartbeats of a shard.
     @NonEvent
     public void tell(PartitionId partition, HeartbeatMonitor monitor) {
         monitors.get(partition.rank()).add(monitor);
     }
 
-    /// The number of the newest heartbeat of a member that it has heard of.
+    /// The newest known heartbeat counter of a member.
     @NonEvent
     public long newest(int member) {
         return newest[member].number();
@@ -74,7 +76,7 @@ public class GossipMember extends GroupMember {
         whileUp(nanos, Turn.TIMER.of(about(self)), () -> this.beat());
     }
 
-    /// It is time for a heartbeat, and to tell others of all that there were.
+    /// Increments the heartbeat counter, and gossips the table of counters.
     public void beat() {
         beatAfter(settings.heartbeat().toNanos());
         hear(new Beat(self, host().incarnation(), ++beats));
@@ -89,7 +91,7 @@ public class GossipMember extends GroupMember {
         }
     }
 
-    /// So many others as it tells, drawn anew each time.
+    /// Samples `fanOut` distinct peers.
     private List<Integer> others() {
         var chosen = new ArrayList<Integer>();
         int count = Math.min(settings.fanOut(), all.size() - 1);

@@ -5,20 +5,20 @@ import io.faultline.model.cluster.PartitionId;
 
 import java.util.List;
 
-/// The members of a group that look after each other, by their numbers from 0: where they live, and
-/// for which partitions they speak. The last one lives on the coordinator's node and speaks for
-/// none.
+/// The static membership of a gossip or SWIM group: the node of each member, and the shards that it
+/// represents. Members are numbered from 0. The last one runs on the coordinator's node and
+/// represents no shard.
 final class Group {
 
     private final List<Seat> seats;
     private final int[] members;
 
-    /// A member.
+    /// One member's node and shards.
     ///
-    /// @param name what it is called in the trace
+    /// @param name its name in the trace
     record Seat(String name, Node host, List<PartitionId> partitions) {}
 
-    /// @param partitions how many there are in all
+    /// @param partitions the total number of shards
     Group(List<Seat> seats, int partitions) {
         this.seats = List.copyOf(seats);
         this.members = new int[partitions];
@@ -33,7 +33,7 @@ final class Group {
         return seats.size();
     }
 
-    /// How many partitions they speak for.
+    /// The total number of shards.
     int partitions() {
         return members.length;
     }
@@ -42,19 +42,19 @@ final class Group {
         return seats.get(member);
     }
 
-    /// The member that speaks for a partition.
+    /// The member that represents a shard.
     int of(PartitionId partition) {
         return members[partition.rank()];
     }
 
-    /// Whether a member begins with this partition, of all for which it speaks.
+    /// Whether a shard is a member's first, whose start also starts the member.
     boolean beginsWith(int member, PartitionId partition) {
         var own = seats.get(member).partitions();
         return !own.isEmpty() && own.getFirst().equals(partition);
     }
 
-    /// The partition that a message between members is about: one of whom it is for, or of whom it
-    /// is from if that has none.
+    /// Returns the shard with which a message between members is tagged: one of the receiver's, or
+    /// of the sender's if the receiver has none.
     PartitionId about(int to, int from) {
         for (int member : new int[] {to, from, seats.size() - 2}) {
             if (!seats.get(member).partitions().isEmpty()) {

@@ -11,7 +11,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.BiFunction;
 
-/// A member of a [Group].
+/// Base class of the actors that run the gossip and SWIM failure detectors, one for each member of
+/// a [Group]. It places the members on their nodes, starts them, and restarts them after a crash.
 @Entity
 abstract class GroupMember extends Actor {
 
@@ -26,9 +27,9 @@ abstract class GroupMember extends Actor {
         this.self = self;
     }
 
-    /// Settles the members of a group on their nodes.
+    /// Creates the members of a group on their nodes.
     ///
-    /// @param make makes a member from its number and the list of all
+    /// @param make creates a member from its number and the list of all members
     static <M extends GroupMember> void settle(Group group, BiFunction<Integer, List<M>, M> make) {
         var members = new ArrayList<M>();
         var all = Collections.unmodifiableList(members);
@@ -38,12 +39,12 @@ abstract class GroupMember extends Actor {
         }
     }
 
-    /// The member of a kind that speaks for a partition.
+    /// Finds the member of a type that represents a shard.
     static <M extends GroupMember> M of(Class<M> kind, PartitionId partition, Node host) {
         return host.resident(kind, member -> member.group.of(partition) == member.self);
     }
 
-    /// Has the member begin that speaks for a partition, once for all of its partitions.
+    /// Starts the member that represents a shard, once for all of its shards.
     static void begin(
             Class<? extends GroupMember> kind, PartitionId partition, Node host, long late) {
         var member = of(kind, partition, host);
@@ -52,12 +53,12 @@ abstract class GroupMember extends Actor {
         }
     }
 
-    /// The partition that a message to another member is about.
+    /// Returns the shard with which a message to another member is tagged.
     final PartitionId about(int member) {
         return group.about(member, self);
     }
 
-    /// Begins to take part.
+    /// Starts the member after a delay, in nanoseconds.
     public void begin(long late) {
         hasBegun = true;
         if (host().isUp()) {
@@ -65,9 +66,9 @@ abstract class GroupMember extends Actor {
         }
     }
 
-    /// Takes part from now on, until the node crashes.
+    /// Runs the protocol from now on, until the node crashes.
     ///
-    /// @param late how many nanoseconds from now it does something for the first time
+    /// @param late the delay before the first action, in nanoseconds
     abstract void takePart(long late);
 
     @Override

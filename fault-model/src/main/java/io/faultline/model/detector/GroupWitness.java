@@ -14,7 +14,9 @@ import io.faultline.model.recovery.Coordinator;
 
 import java.util.List;
 
-/// Tells a controller what the member of a group on its node takes partitions to be.
+/// Base class of the adapters between a group membership protocol (SWIM or views) and a controller.
+/// It passes on whether the member on the controller's node considers each shard alive, suspected
+/// or failed.
 @Entity
 abstract class GroupWitness extends Actor implements StatusListener {
 
@@ -27,17 +29,17 @@ abstract class GroupWitness extends Actor implements StatusListener {
         host().house(this);
     }
 
-    /// Begins to listen to the member.
+    /// Subscribes to the local member.
     public abstract void start();
 
-    /// Whether the member takes a partition to be alive.
+    /// Whether the local member considers a shard alive.
     abstract boolean isAlive(PartitionId partition);
 
     final void tell(PartitionId partition, Finding finding) {
         finding.tell(controller, partition);
     }
 
-    /// All partitions, in order of rank.
+    /// All shards, in rank order.
     final List<Partition> partitions() {
         return partitions;
     }
@@ -61,7 +63,7 @@ abstract class GroupWitness extends Actor implements StatusListener {
         }
     }
 
-    /// Members hear of each other, so that partitions send it nothing.
+    /// Adapts this actor to [HeartbeatListeners]. Shards send it no heartbeats.
     @NonEvent
     HeartbeatListeners asListeners() {
         return new HeartbeatListeners() {

@@ -1,9 +1,9 @@
 package io.faultline.model.detector;
 
-/// When the next heartbeat of a partition is to be expected, by when the last ones came and by
-/// their numbers.
+/// Estimates when a shard's next heartbeat will arrive, from the arrival times and sequence numbers
+/// of a sliding window of recent ones. [NfdE] and [Bertier] use it.
 ///
-/// What was overtaken by a newer heartbeat teaches nothing.
+/// A heartbeat that a newer one has overtaken does not affect the estimate.
 final class HeartbeatArrivals {
 
     private final long period;
@@ -12,7 +12,7 @@ final class HeartbeatArrivals {
     private long heard;
     private long expected;
 
-    /// @param window of how many heartbeats it learns
+    /// @param window the number of heartbeats in the estimate
     HeartbeatArrivals(long period, int window) {
         this.period = period;
         this.offsets = new RecentValues(window);
@@ -25,14 +25,14 @@ final class HeartbeatArrivals {
         expected = now + period;
     }
 
-    /// There is a sign of life other than a heartbeat: the next one is expected a period later at
-    /// the earliest.
+    /// Records a sign of life other than a heartbeat. The next heartbeat is expected no earlier
+    /// than one period later.
     void heard(long now) {
         heard = now;
         expected = Math.max(expected, now + period);
     }
 
-    /// @return whether it is the newest so far
+    /// Records a heartbeat, and returns whether it is the newest so far.
     boolean heard(long now, long number) {
         heard = now;
         if (number <= newest) {
@@ -44,12 +44,12 @@ final class HeartbeatArrivals {
         return true;
     }
 
-    /// How long after the last sign of life the next heartbeat is to be expected.
+    /// The time from the last sign of life to the expected next heartbeat.
     long untilNext() {
         return expected - heard;
     }
 
-    /// When the next heartbeat is to be expected.
+    /// The expected arrival time of the next heartbeat.
     long next() {
         return expected;
     }

@@ -10,33 +10,34 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/// A detector that listens for signs of life. Its kinds differ in how much silence they bear.
+/// A failure detector that suspects a shard when its heartbeats or probe responses stop. The
+/// implementations differ mainly in their [Tolerance], the rule for how long a silence may last.
 public sealed interface HeartbeatDetector extends FailureDetector
         permits HeartbeatTimeout, SettledDetector, Session, Probe, OwnHeartbeatDetector {
 
-    /// So many heartbeats on time make a detector steady.
+    /// The number of punctual heartbeats after which a detector is in its steady state.
     int FEW = 10;
 
-    /// The period at which silence is looked at; 0 if verdicts fall at the exact time.
+    /// The interval between checks for silence; 0 to detect it at the exact time.
     Duration check();
 
-    /// When monitors on a node look at silence.
+    /// The schedule of those checks for the monitors on a node.
     default Looks looks(Node host) {
         return new Looks(check().toNanos());
     }
 
-    /// Which actors listen to the heartbeats of a partition.
+    /// Which actors monitor the heartbeats of a shard.
     Watch watch();
 
-    /// What one watcher bears of one partition; called for each such pair.
+    /// Creates the timeout rule for one pair of watcher and shard.
     Tolerance tolerance();
 
-    /// The same for a watcher on a node.
+    /// Creates the timeout rule for a watcher on a given node.
     default Tolerance tolerance(Node host) {
         return tolerance();
     }
 
-    /// Whether heartbeats have to say which they are, and when they were due.
+    /// Whether heartbeats must carry their sequence number and scheduled time.
     default boolean countsHeartbeats() {
         return false;
     }
@@ -49,33 +50,33 @@ public sealed interface HeartbeatDetector extends FailureDetector
         }
     }
 
-    /// How many replicas each partition has which ask as well, and so hear what watchers tell each
-    /// other in passing.
+    /// The number of replicas per shard that also probe, and so receive the accusations that
+    /// watchers exchange.
     default int replicas() {
         return 0;
     }
 
-    /// The actor that asks partitions whether they are alive; none if they send heartbeats.
+    /// Creates the actor that probes shards; empty if they send heartbeats instead.
     ///
-    /// @param watched the ranks of the partitions that are asked
-    /// @param monitor who is to have the answers
+    /// @param watched the ranks of the shards to probe
+    /// @param monitor the receiver of the responses
     default Optional<Prober> prober(int[] watched, HeartbeatMonitor monitor) {
         return Optional.empty();
     }
 
-    /// As long as heartbeats come as regularly as they are sent.
+    /// Assumes that heartbeats arrive as regularly as they are sent.
     @Override
     default Duration detection() {
         return Duration.ofNanos(steady().failure()).plus(check()).plus(heartbeat());
     }
 
-    /// The silence that makes a partition suspected, as long as heartbeats come as regularly as
-    /// they are sent.
+    /// The silence after which a shard is suspected, if heartbeats arrive as regularly as they are
+    /// sent.
     default Duration suspicion() {
         return Duration.ofNanos(steady().suspicion());
     }
 
-    /// What is borne when a few heartbeats have come on time.
+    /// Returns the timeout rule's state after a few punctual heartbeats.
     private Tolerance steady() {
         var tolerance = tolerance();
         long period = heartbeat().toNanos();

@@ -6,25 +6,26 @@ import io.faultline.model.cluster.PartitionId;
 import java.util.List;
 import java.util.Optional;
 
-/// All listeners to heartbeats for the coordinator, or for another handler. Each lives on its node.
+/// The set of monitors that detect failures on behalf of one controller, such as the coordinator.
+/// Each monitor runs on a node; this interface connects them to the shards and starts them.
 public interface HeartbeatListeners {
 
-    /// Who listens to the heartbeats of a partition; no listener if members tell each other.
+    /// The monitors to which a shard sends heartbeats; none in a group membership protocol.
     default List<? extends Listener> listenersTo(PartitionId partition) {
         return List.of();
     }
 
-    /// How long a partition has been silent, if that is known on the node of whom they listen for.
+    /// How long a shard has been silent, if that is known on the controller's node.
     default Optional<Long> silenceOf(PartitionId partition) {
         return Optional.empty();
     }
 
-    /// Who has to be told what the handler believes.
+    /// The listeners to notify when the controller changes a shard's status.
     List<StatusListener> statusListeners();
 
-    /// Introduces them to all partitions, in order of rank.
+    /// Gives the monitors all shards, in rank order.
     default void meet(List<Partition> partitions) {}
 
-    /// Has all of them begin to listen.
+    /// Starts all monitors.
     void start();
 }

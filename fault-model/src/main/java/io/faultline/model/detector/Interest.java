@@ -2,5 +2,6 @@ package io.faultline.model.detector;
 
 import io.faultline.model.detector.swim.Stamina;
 
-/// What ends a member's interest in a word that it passes on.
+/// The scenario setting for when a SWIM member stops gossiping an update: after a number of
+/// transmissions ([Counted]) or at random ([Coin]).
 public sealed interface Interest extends Stamina permits Counted, Coin {}

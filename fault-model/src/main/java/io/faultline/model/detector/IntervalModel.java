@@ -6,7 +6,8 @@ import org.apache.commons.math3.special.Erf;
 
 import java.util.function.DoubleUnaryOperator;
 
-/// How the intervals between heartbeats are taken to be distributed.
+/// The probability distribution that the [PhiAccrual] failure detector assumes for the intervals
+/// between heartbeats. It converts a phi threshold into a timeout.
 public enum IntervalModel {
     @Definition("a normal distribution: the sum of many small influences")
     NORMAL,
@@ -17,12 +18,12 @@ public enum IntervalModel {
     @Definition("a logistic approximation of the normal distribution")
     LOGISTIC;
 
-    /// A suspicion beyond which there is nothing to reckon with.
+    /// The largest supported phi, close to the limit of a `double`.
     static final double MOST = 300;
 
     private static final int HALVINGS = 80;
 
-    /// How long a silence reaches a suspicion.
+    /// Computes the length of silence at which phi reaches the threshold.
     interface Reach {
         /// @param mean of the intervals, in nanoseconds
         /// @param deviation of the intervals, in nanoseconds
@@ -46,7 +47,7 @@ public enum IntervalModel {
         };
     }
 
-    /// @param y how many deviations a silence is longer than the mean
+    /// @param y the number of standard deviations by which a silence exceeds the mean
     private static double normalPhi(double y) {
         return -StrictMath.log10(Erf.erfc(y / Math.sqrt(2)) / 2);
     }
@@ -58,7 +59,7 @@ public enum IntervalModel {
         return StrictMath.log10(1 + StrictMath.exp(exponent));
     }
 
-    /// Where a function that grows has a value.
+    /// Finds by bisection where an increasing function reaches a value.
     private static double solve(DoubleUnaryOperator growing, double value) {
         double low = -40;
         double high = 40;

@@ -3,13 +3,14 @@ package io.faultline.model.detector;
 import io.faultline.model.Require;
 import io.faultline.model.Setting;
 
-/// How members of [Swim] take into account that it may be themselves who are ill.
+/// The settings of Lifeguard, an extension of [Swim] that reduces false suspicions by letting a
+/// member allow for being slow itself.
 ///
 /// Source: Dadgar, Phillips & Currey, _Lifeguard: local health awareness for more accurate failure
 /// detection_, 2017; details as in
 /// [memberlist](https://github.com/hashicorp/memberlist/blob/master/state.go), with which it was
-/// measured: helpers are asked after the same time as ever, and who has an answer asks the next
-/// question when it was due anyway.
+/// measured: the timeout before indirect probes is not scaled, and a member that gets a response
+/// sends its next probe on the regular schedule.
 public record Lifeguard(
         @Setting(
                         value =

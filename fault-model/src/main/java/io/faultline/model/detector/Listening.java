@@ -7,7 +7,8 @@ import io.faultline.model.detector.watch.Watch;
 
 import java.time.Duration;
 
-/// The settings that detectors of heartbeats share.
+/// The scenario settings that heartbeat failure detectors share: the heartbeat interval, the
+/// confirmation time, the check interval, and which actors monitor.
 public record Listening(
         @Setting(value = "the interval between each shard's heartbeats", byDefault = "1s")
                 Duration heartbeat,
@@ -32,8 +33,7 @@ public record Listening(
         Require.notNegative("check", check);
     }
 
-    /// With the coordinator's node listening to all partitions, and looking at silence all the
-    /// time.
+    /// Creates settings in which the coordinator monitors all shards continuously.
     public Listening(Duration heartbeat, Duration confirm) {
         this(heartbeat, confirm, Duration.ZERO, new Coordinator());
     }

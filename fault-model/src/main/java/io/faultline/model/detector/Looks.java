@@ -1,17 +1,17 @@
 package io.faultline.model.detector;
 
-/// When a watcher looks at silence: at multiples of a period from the start of the run, or at every
-/// instant if the period is 0.
+/// The periodic schedule on which a failure monitor checks for silent shards. With a period of 0 it
+/// checks continuously.
 ///
 /// @param period in nanoseconds
-/// @param phase how much later than the run the first one is
+/// @param phase the offset of the checks from the start of the run
 record Looks(long period, long phase) {
 
     Looks(long period) {
         this(period, 0);
     }
 
-    /// The first look at or after an instant.
+    /// Returns the time of the first check at or after an instant.
     long from(long instant) {
         return period == 0 ? instant : Math.ceilDiv(instant - phase, period) * period + phase;
     }

@@ -8,17 +8,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Who the members of a group are that look after each other.
+/// The unit of membership in the gossip and SWIM failure detectors: one member per node, or one per
+/// shard.
 public enum Members {
     @Definition("each node has one member, which represents all shards on that node")
     NODES,
     @Definition("each shard has its own member, even if several shards share a node")
     PARTITIONS;
 
-    /// The group of a system.
+    /// Builds the group for a system.
     ///
-    /// @param hosts of the partitions, in order of rank
-    /// @param coordinator the node of the coordinator, which has a member as well, the last
+    /// @param hosts the node of each shard, in rank order
+    /// @param coordinator the coordinator's node, which gets an additional, last member
     Group of(List<Node> hosts, Node coordinator) {
         var seats = new ArrayList<Group.Seat>();
         var ranks = IntStream.range(0, hosts.size()).boxed().toList();

@@ -8,15 +8,12 @@ import io.faultline.model.Unwrapped;
 import java.util.Arrays;
 import java.util.Optional;
 
-/// Suspects a partition when too many heartbeats are missing: so many in a row, or so many of the
-/// last ones.
+/// A failure detector that suspects a shard after N missed heartbeats, either consecutive or within
+/// a window of recent ones.
 ///
-/// A heartbeat is missing when it is due and has not come. When that is, the watcher knows from the
-/// last one that came: whole periods after it. How much later it may be is learnt from the last
-/// ones. If they all came on the nanosecond, it may not be late at all; it is never given more than
-/// a period.
-///
-/// Several that come in one period count once.
+/// Heartbeats are due at whole periods after the last one received. The allowance for lateness is
+/// learnt from recent jitter: it is 0 if heartbeats were exactly on time, and at most one period.
+/// Several heartbeats in one period count once.
 @Definition(
         "a shard is suspected after `misses` missed heartbeats, either consecutive or among the"
             + " last `window`. If heartbeats arrive irregularly, a miss may be counted up to one"
@@ -46,7 +43,7 @@ public record MissedHeartbeats(
         private final long period = heartbeat().toNanos();
         private final Unevenness unevenness = new Unevenness();
 
-        // Of the last periods, the newest last: whether each was silent.
+        // Whether each recent period was silent, oldest first.
         private final boolean[] silent = new boolean[window.orElse(misses)];
         private boolean hasHeard;
         private long last;
@@ -76,8 +73,8 @@ public record MissedHeartbeats(
             suspicion = reckon();
         }
 
-        /// How long it is until the heartbeat is missing that makes too many, if none comes from
-        /// now on.
+        /// Returns the silence after which the miss count reaches the limit, if no more heartbeats
+        /// arrive.
         private long reckon() {
             int count = 0;
             for (boolean one : silent) {
@@ -102,7 +99,7 @@ public record MissedHeartbeats(
         }
     }
 
-    /// How much the times from one heartbeat to the next have differed of late from whole periods.
+    /// The recent jitter: the largest deviation of a heartbeat interval from whole periods.
     private static final class Unevenness {
 
         private static final int MANY = 30;
@@ -129,9 +126,9 @@ public record MissedHeartbeats(
             }
         }
 
-        /// How late a heartbeat may be, so many periods after the last one that came. Clocks that
-        /// disagree do so more in each period. Where one heartbeat alone decides, it has a whole
-        /// period as long as little is known.
+        /// Returns how late a heartbeat may be, N periods after the last one received. Clock drift
+        /// accumulates with each period. If a single miss decides, the allowance is a whole period
+        /// until enough samples exist.
         long after(int periods, long period) {
             boolean isKnown = worstBefore != UNKNOWN || count > 0 && worst == 0;
             return periods == 1 && !isKnown

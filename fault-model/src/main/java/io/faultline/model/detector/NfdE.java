@@ -7,8 +7,9 @@ import io.faultline.model.Unwrapped;
 
 import java.time.Duration;
 
-/// Suspects a partition when the next heartbeat is later than expected by more than `margin`. When
-/// it is expected follows from when the last ones came, so clocks need not agree.
+/// The NFD-E failure detector: it suspects a shard when the next heartbeat is more than `margin`
+/// later than expected. The expected time is estimated from recent arrivals, so clocks need not be
+/// synchronised.
 ///
 /// Source: NFD-E of Chen, Toueg & Aguilera, _On the quality of service of failure detectors_, IEEE
 /// Transactions on Computers 51(5), 2002.

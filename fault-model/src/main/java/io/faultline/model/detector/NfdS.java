@@ -7,12 +7,12 @@ import io.faultline.model.Unwrapped;
 
 import java.time.Duration;
 
-/// Suspects a partition when the newest heartbeat that should have come by now has not: the one
-/// that was due `shift` ago. The clocks of both nodes must agree.
+/// The NFD-S failure detector: it suspects a shard when a heartbeat has not arrived `shift` after
+/// its scheduled sending time. The clocks of both nodes must be synchronised.
 ///
-/// So the time until a crash is suspected has a bound whatever the network does, and a heartbeat
-/// that was late does not delay it. Source: NFD-S of Chen, Toueg & Aguilera, _On the quality of
-/// service of failure detectors_, IEEE Transactions on Computers 51(5), 2002.
+/// The detection time is therefore bounded whatever the network does, and a late heartbeat does not
+/// extend it. Source: NFD-S of Chen, Toueg & Aguilera, _On the quality of service of failure
+/// detectors_, IEEE Transactions on Computers 51(5), 2002.
 @Definition(
         "a shard is suspected when a heartbeat has not arrived `shift` after it was due. Requires"
                 + " synchronised clocks")
@@ -57,7 +57,7 @@ public record NfdS(
             heard = now;
         }
 
-        /// Until the next heartbeat should have come.
+        /// The time from the last arrival to the deadline of the next heartbeat.
         @Override
         public long suspicion() {
             return newest + heartbeat().toNanos() + shift.toNanos() - heard;

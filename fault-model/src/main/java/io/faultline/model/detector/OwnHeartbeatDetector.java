@@ -6,12 +6,12 @@ import io.faultline.model.detector.watch.Watch;
 
 import java.time.Duration;
 
-/// A detector of your own that differs from others only in how much silence it bears. All else is
-/// there: who listens, testimonies, restarts, clocks.
+/// Extension point for custom heartbeat failure detectors that define only the timeout rule.
+/// Faultline supplies the rest: monitors, their reports, restarts and clocks.
 ///
-/// A kind is a record that says how often heartbeats are sent and makes a [Tolerance]. With a
-/// component `check` or `watch` it leaves these to the scenario as well. [OwnDetector] is for those
-/// who listen in another way.
+/// An implementation is a record that specifies the heartbeat interval and creates a [Tolerance]. A
+/// component `check` or `watch` makes that a scenario setting as well. For a detector with its own
+/// protocol, implement [OwnDetector].
 @Door
 public non-sealed interface OwnHeartbeatDetector extends HeartbeatDetector {
 

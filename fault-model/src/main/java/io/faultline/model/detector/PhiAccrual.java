@@ -8,12 +8,12 @@ import io.faultline.model.Unwrapped;
 import java.time.Duration;
 import java.util.Optional;
 
-/// Suspects a partition when its silence has become too unlikely, by the intervals between its last
-/// heartbeats: φ = -log₁₀ of the chance that a heartbeat comes still later.
+/// The phi accrual failure detector: it suspects a shard when φ = -log₁₀ P(the next heartbeat comes
+/// even later) exceeds a threshold. The probability is estimated from recent heartbeat intervals.
 ///
-/// Source: Hayashibara, Défago, Yared & Katayama, _The φ accrual failure detector_, SRDS 2004. As
-/// long as there are no intervals, it goes by two that are a quarter shorter and longer than the
-/// period of heartbeats.
+/// Source: Hayashibara, Défago, Yared & Katayama, _The φ accrual failure detector_, SRDS 2004. The
+/// estimate starts with two intervals, a quarter shorter and a quarter longer than the heartbeat
+/// period.
 @Definition(
         "a shard is suspected when the probability of so long a silence, estimated from the last"
                 + " `window` heartbeat intervals, falls to 10 to the power of −`threshold`")

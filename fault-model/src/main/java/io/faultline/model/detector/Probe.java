@@ -11,11 +11,11 @@ import io.faultline.model.detector.watch.Watch;
 import java.time.Duration;
 import java.util.Optional;
 
-/// Asks partitions whether they are alive, and suspects those that have not answered several
-/// questions in a row.
+/// A failure detector that pings shards, and suspects one after several consecutive probes without
+/// a response.
 ///
-/// If it gets no answer, it can have others ask as well: where only the way between two nodes is
-/// cut, they get through.
+/// After a timeout it can ask other shards to send indirect probes, which succeed if only the link
+/// between two nodes is cut.
 @Definition("a shard is probed, and suspected after `misses` consecutive probes without a response")
 public record Probe(
         @Setting(value = "the interval between probes", byDefault = "1s") Duration heartbeat,
@@ -86,7 +86,7 @@ public record Probe(
         return helpers == 0 ? timeout : timeout.multipliedBy(2);
     }
 
-    /// Each node looks at times of its own.
+    /// Each node checks with its own phase.
     @Override
     public Looks looks(Node host) {
         return new Looks(check.toNanos(), host.phase(check));
@@ -100,7 +100,7 @@ public record Probe(
                 .plus(confirm);
     }
 
-    /// It answers questions, and sends nothing by itself.
+    /// A shard only responds to probes, and sends no heartbeats.
     @Override
     public void enlist(Partition partition) {
         switch (closed) {
@@ -110,8 +110,7 @@ public record Probe(
         }
     }
 
-    /// Whether the settings alone do not say when a partition is asked, and how long it has for its
-    /// answer.
+    /// Whether probe times and deadlines can deviate from the fixed schedule.
     boolean isIrregular() {
         return sampling.isPresent()
                 || !check.isZero()
@@ -119,9 +118,9 @@ public record Probe(
                 || secondOpinion;
     }
 
-    /// How long it takes from a question on until the partition is suspected, in nanoseconds.
+    /// Returns the time from sending a probe until the shard is suspected, in nanoseconds.
     ///
-    /// @param missed how many questions before were not answered
+    /// @param missed the number of preceding probes without a response
     long left(int missed) {
         long period = heartbeat.toNanos();
         long patience = patience(timeout, helpers).toNanos();
@@ -144,7 +143,7 @@ public record Probe(
         return new Unanswered();
     }
 
-    /// It hears only of answers that came in time.
+    /// The timeout rule for probes. It sees only responses that arrived in time.
     private final class Unanswered implements Tolerance {
 
         private final long patience = patience(timeout, helpers).toNanos();
@@ -155,7 +154,7 @@ public record Probe(
             suspicion = begun(0);
         }
 
-        /// @param since how long ago the last question was that was answered
+        /// @param since the time since the last successful probe was sent
         private long begun(long since) {
             long period = heartbeat.toNanos();
             return switch (pace) {

@@ -19,8 +19,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Asks some partitions again and again whether they are alive, and tells the monitor on its node
-/// of the answers that come in time.
+/// The actor that sends the periodic pings of the [Probe] failure detector, and forwards timely
+/// responses to the monitor on its node. It also handles indirect probes, second opinions and
+/// random sampling.
 @Entity
 public class Prober extends Actor {
 
@@ -38,14 +39,14 @@ public class Prober extends Actor {
     private RandomStream choices;
     private boolean hasStarted;
 
-    // Replicas are asked as well, and always answer.
+    // Replicas are probed as well, and always respond.
     private Timer[] replicaTimers = {};
     private long[] replicaAsked = {};
 
     private final Map<Long, Errand> errands = new HashMap<>(); // has no order
     private long lastErrand;
 
-    /// A question that it asks for another one, until there is an answer.
+    /// A pending probe on behalf of another watcher.
     private record Errand(Message.SecondOpinion order, Timer end) {}
 
     Prober(Probe settings, int[] watched, HeartbeatMonitor monitor) {
@@ -66,13 +67,13 @@ public class Prober extends Actor {
         this.partitions = partitions;
     }
 
-    /// Introduces it to others who ask.
+    /// Supplies the directory of the other watchers.
     @NonEvent
     void meet(Colleagues colleagues) {
         this.colleagues = colleagues;
     }
 
-    /// Begins to ask.
+    /// Starts probing.
     public void start() {
         hasStarted = true;
         if (host().isUp()) {
@@ -99,11 +100,11 @@ public class Prober extends Actor {
         whileUp(nanos, Turn.TIMER.of(partition(0).id()), () -> this.sample());
     }
 
-    /// It is time to ask one more, whose answer is the oldest among some that chance chooses.
+    /// Sends an extra probe to the target with the oldest response in a random sample.
     public void sample() {
         var sampling = settings.sampling().orElseThrow();
         sampleAfter(sampling.every().toNanos());
-        // Itself and all replicas are drawn, too.
+        // The sample may also include this shard itself and the replicas.
         int all = watched.length + replicaAsked.length;
         long oldest = Long.MAX_VALUE;
         int chosen = all;
@@ -137,7 +138,7 @@ public class Prober extends Actor {
                         () -> this.askReplicaAgain(replica));
     }
 
-    /// It is time to ask a replica.
+    /// Sends the periodic probe to a replica.
     public void askReplicaAgain(int replica) {
         askReplica(replica);
     }
@@ -200,9 +201,9 @@ public class Prober extends Actor {
         timers[at] = whileUp(nanos, Turn.TIMER.of(partition(at).id()), call);
     }
 
-    /// The time for a direct answer is over.
+    /// Handles the timeout of a direct probe.
     ///
-    /// @param shown what the clock showed when the question was asked
+    /// @param shown the clock reading when the probe was sent
     public void unanswered(int at, long number, long shown) {
         if (settings.helpers() == 0) {
             miss(at);
@@ -215,12 +216,12 @@ public class Prober extends Actor {
         after(at, settings.timeout().toNanos(), () -> this.unansweredByAll(at));
     }
 
-    /// The time for all answers is over.
+    /// Handles the timeout of the indirect probes.
     public void unansweredByAll(int at) {
         miss(at);
     }
 
-    /// The watcher that was to ask has not said what came of it, which proves nothing.
+    /// Handles the timeout of a second opinion, which does not count as a miss.
     public void withoutOpinion(int at) {
         over(at);
     }
@@ -240,7 +241,7 @@ public class Prober extends Actor {
         return chosen;
     }
 
-    /// A question is answered, or will be no more.
+    /// Ends the current probe, and schedules the next.
     private void over(int at) {
         isAnswered[at] = true;
         long now = host().clock().counted();
@@ -249,12 +250,12 @@ public class Prober extends Actor {
         after(at, settings.looks(host()).from(next) - now, () -> this.askAgain(at));
     }
 
-    /// It is time for the next question.
+    /// Sends the next periodic probe.
     public void askAgain(int at) {
         ask(at);
     }
 
-    /// The connection to a partition is closed, and another one is tried with a question.
+    /// Probes a shard early because its connection has closed, if the settings ask for that.
     @NonEvent
     boolean asksOnceClosed(int at) {
         if (settings.closed() == ClosedConnection.ASKED && isAnswered[at]) {
@@ -265,7 +266,7 @@ public class Prober extends Actor {
         return settings.closed() == ClosedConnection.ASKED;
     }
 
-    /// What was missed before counts no longer.
+    /// Resets the count of missed probes.
     @NonEvent
     void beginAfresh(int at) {
         missed[at] = 0;
@@ -315,9 +316,9 @@ public class Prober extends Actor {
         host().network().send(host(), to, message);
     }
 
-    // What it asks for others.
+    // Second opinions.
 
-    /// Another watcher wants to know whether a partition answers here.
+    /// Probes a shard on behalf of another watcher.
     @NonEvent
     void askFor(Message.SecondOpinion order) {
         long number = --lastErrand; // its own questions have numbers above 0
@@ -334,12 +335,12 @@ public class Prober extends Actor {
         send(partition, new Question(partition.id(), List.of(this), number, shown));
     }
 
-    /// The time for an answer that another one wants is over.
+    /// Handles the timeout of a probe on behalf of another watcher.
     public void failed(long number) {
         fail(number);
     }
 
-    /// There was no answer for another one, so it accuses the partition as well.
+    /// Reports the failed probe to the requester, and accuses the shard as well.
     private void fail(long number) {
         var errand = errands.remove(number);
         if (errand != null) {

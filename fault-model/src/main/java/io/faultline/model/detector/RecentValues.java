@@ -1,8 +1,9 @@
 package io.faultline.model.detector;
 
-/// The last values of a series, with their mean and their standard deviation.
+/// A sliding window over a series, such as heartbeat intervals, with its running mean and standard
+/// deviation.
 ///
-/// Sums are of whole nanoseconds, so that they stay exact however many values come and go.
+/// The sum is in whole nanoseconds, so the mean stays exact however many values pass through.
 final class RecentValues {
 
     private final long[] values;
@@ -12,7 +13,7 @@ final class RecentValues {
     private long sum;
     private double squares;
 
-    /// @param most how many are kept
+    /// @param most the size of the window
     RecentValues(int most) {
         this.values = new long[most];
     }
@@ -50,7 +51,7 @@ final class RecentValues {
         return base + (double) sum / size;
     }
 
-    /// Of the values themselves, not of what they are a sample of.
+    /// The population standard deviation.
     double deviation() {
         double mean = (double) sum / size;
         return Math.sqrt(Math.max(0, squares / size - mean * mean));

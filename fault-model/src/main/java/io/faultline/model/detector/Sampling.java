@@ -5,8 +5,8 @@ import io.faultline.model.Setting;
 
 import java.time.Duration;
 
-/// Questions besides those that are due: of some partitions that chance chooses, the one is asked
-/// whose last answer is the oldest.
+/// The settings for extra probes of the [Probe] failure detector: at each interval a watcher
+/// samples some shards at random, and pings the one whose last response is the oldest.
 public record Sampling(
         @Setting(value = "the interval between sampling probes", byDefault = "1s") Duration every,
         @Setting(

@@ -8,11 +8,10 @@ import io.faultline.model.detector.watch.Watch;
 
 import java.time.Duration;
 
-/// Holds a session with each partition, which ends when it has been silent for too long: all that
-/// are due end together, at the next tick.
+/// A failure detector modelled on ZooKeeper sessions. A shard's session expires at the first tick
+/// after it has been silent for `timeout`, so all sessions that are due expire together.
 ///
-/// Sessions are prolonged by every heartbeat, and anew when the one who holds them has started
-/// again. So do ZooKeeper and those who keep leases in it.
+/// Every heartbeat renews the session, and so does a restart of the monitor.
 @Definition("a shard is suspected at the first tick after it has been silent for `timeout`")
 public record Session(
         @Setting(value = "the interval between each shard's heartbeats", byDefault = "2s")
@@ -51,7 +50,7 @@ public record Session(
         }
     }
 
-    /// The end of a session is fixed when it is prolonged, and no look at it is needed.
+    /// The expiry time is fixed at each renewal, so no periodic check is needed.
     @Override
     public Duration check() {
         return Duration.ZERO;

@@ -4,7 +4,8 @@ import io.faultline.model.detector.watch.Watch;
 
 import java.time.Duration;
 
-/// A detector of heartbeats with the settings that most of them share.
+/// A heartbeat failure detector that takes its heartbeat interval, check interval, monitors and
+/// confirmation time from the shared [Listening] settings.
 public sealed interface SettledDetector extends HeartbeatDetector
         permits MissedHeartbeats, PhiAccrual, NfdS, NfdE, Bertier {
 
@@ -25,7 +26,7 @@ public sealed interface SettledDetector extends HeartbeatDetector
         return listening().watch();
     }
 
-    /// How long suspicion must stand to become a failure, in nanoseconds.
+    /// How long a suspicion must last before the shard is declared failed, in nanoseconds.
     default long confirm() {
         return listening().confirm().toNanos();
     }

@@ -14,8 +14,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// Has all nodes, that of the coordinator included, watch each other in turn and pass on what they
-/// find. A suspected member can contradict until the suspicion has stood for long enough.
+/// The settings of the SWIM failure detector. All nodes, including the coordinator's, probe each
+/// other in turn and gossip the results. A suspected member can refute the suspicion until it times
+/// out. [SwimMember] runs the protocol.
 ///
 /// Source: Das, Gupta & Motivala, _SWIM: scalable weakly-consistent infection-style process group
 /// membership protocol_, DSN 2002.
@@ -98,12 +99,12 @@ public record Swim(
         return lifeguard.orElse(Lifeguard.NONE);
     }
 
-    /// How long a suspicion stands in a group of some size.
+    /// Returns the suspicion timeout for a group size.
     SuspicionTime suspicionTime(int members) {
         return SuspicionTime.of(members, suspicion, guard().longest(), heartbeat.toNanos());
     }
 
-    /// Among a thousand members; that no other asks a member for so many periods is very unlikely.
+    /// Assumes 1,000 members. A member is very unlikely to go unprobed for this many periods.
     @Override
     public Duration detection() {
         return heartbeat
@@ -120,7 +121,7 @@ public record Swim(
         return listenBeside(coordinator, healing, hosts.size());
     }
 
-    /// A controller hears what the member on its node hears.
+    /// A controller uses the view of the member on its node.
     @Override
     public HeartbeatListeners listenBeside(
             Coordinator controller, Healing healing, int partitions) {

@@ -25,9 +25,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A member of a group in which all watch each other, as [Swim] says.
+/// The actor for one member of the [Swim] protocol. It sends direct and indirect probes, times out
+/// suspicions, refutes those against itself, and gossips membership updates.
 ///
-/// After a crash a member takes all others to be alive until it has compared that with another.
+/// After a restart it considers all others alive until it has synchronised its state with a peer.
 @Entity
 public class SwimMember extends GroupMember {
 
@@ -52,14 +53,14 @@ public class SwimMember extends GroupMember {
     private Timer nextProbe;
     private Timer nextGossip;
 
-    /// Who is told what a member takes partitions to be.
+    /// A listener for the member's view of the shards.
     public interface Hearer {
 
-        /// The member has changed its mind about a partition.
+        /// Called when the member's status for a shard changes.
         void told(PartitionId partition, Standing standing);
     }
 
-    /// A question of its own.
+    /// The state of the member's current probe.
     private static final class Round {
         private final int target;
         private final long number;
@@ -68,7 +69,7 @@ public class SwimMember extends GroupMember {
         private int asked;
         private int nacks;
 
-        /// @param isPatient whether there is more than a period for the answer
+        /// @param isPatient whether Lifeguard has extended the deadline beyond one period
         Round(int target, long number, boolean isPatient) {
             this.target = target;
             this.number = number;
@@ -76,7 +77,7 @@ public class SwimMember extends GroupMember {
         }
     }
 
-    /// A question that it asks for another member.
+    /// An indirect probe on behalf of another member.
     private record Errand(int from, long number) {}
 
     SwimMember(Swim settings, Group group, int self, List<SwimMember> all) {
@@ -99,9 +100,9 @@ public class SwimMember extends GroupMember {
         return host.resident(SwimMember.class, _ -> true);
     }
 
-    // What the model has to know.
+    // Queries and subscriptions.
 
-    /// Tells a listener on its node of everything that it hears of partitions from now on.
+    /// Subscribes a listener on this node, and replays the shards that are not considered alive.
     @NonEvent
     public void tell(Hearer hearer) {
         hearers.add(hearer);
@@ -114,19 +115,19 @@ public class SwimMember extends GroupMember {
         }
     }
 
-    /// How many of its questions had no answer.
+    /// The number of this member's probes that got no response.
     @NonEvent
     public int unanswered() {
         return unanswered;
     }
 
-    /// What it takes the member to be that speaks for a partition.
+    /// This member's status for the member that represents a shard.
     @NonEvent
     public Standing standing(PartitionId partition) {
         return roster.standing(group.of(partition));
     }
 
-    // Its own questions.
+    // Probing.
 
     @Override
     void takePart(long late) {
@@ -139,7 +140,7 @@ public class SwimMember extends GroupMember {
         return whileUp(nanos, Turn.TIMER.of(about(self)), call);
     }
 
-    /// The time for the last question is over, and the next one is due.
+    /// Concludes the previous probe, and sends the next.
     public void probe() {
         round.ifPresent(this::conclude);
         round = Optional.empty();
@@ -174,7 +175,7 @@ public class SwimMember extends GroupMember {
         return rumours.next(settings.words(), Optional.empty());
     }
 
-    /// The time for a direct answer is over: others ask as well.
+    /// Sends indirect probes after the direct one has timed out.
     public void unanswered(long number) {
         round.filter(own -> own.number == number && !own.isAnswered)
                 .ifPresent(own -> {
@@ -188,7 +189,7 @@ public class SwimMember extends GroupMember {
                 });
     }
 
-    /// Some others, but not a given one.
+    /// Samples up to `count` other members, excluding one.
     private List<Integer> choose(int count, int except) {
         var others = roster.others(self);
         int left = others.length;
@@ -204,7 +205,7 @@ public class SwimMember extends GroupMember {
         return chosen;
     }
 
-    /// A member that gets no answer suspects the other, and itself if helpers do not answer either.
+    /// Suspects a target that has not responded. Missing nacks worsen the local health score.
     private void conclude(Round over) {
         if (over.isAnswered) {
             return;
@@ -221,7 +222,7 @@ public class SwimMember extends GroupMember {
         }
     }
 
-    // What it hears.
+    // Message handling.
 
     @Override
     protected void handle(Message message) {
@@ -267,7 +268,7 @@ public class SwimMember extends GroupMember {
                 });
     }
 
-    /// Who has its answer need not wait any longer.
+    /// Returns to the regular probe schedule, since the response has arrived.
     private void askAtNextPeriod() {
         long period = settings.heartbeat().toNanos();
         long late = (host().clock().counted() - begun) % period;
@@ -275,7 +276,7 @@ public class SwimMember extends GroupMember {
         nextProbe = after(period - late, () -> this.probe());
     }
 
-    /// The one whom it was to ask for another member has not answered.
+    /// Handles the timeout of an indirect probe; with Lifeguard, sends a nack to the requester.
     public void inVain(long own) {
         var errand = errands.remove(own);
         if (errand != null && settings.guard().health() > 1) {
@@ -331,12 +332,12 @@ public class SwimMember extends GroupMember {
         ends[member] = after(nanos, () -> this.suspicionOver(member, suspected));
     }
 
-    /// A suspicion has stood for long enough.
+    /// Declares a member dead when its suspicion times out.
     public void suspicionOver(int member, int suspected) {
         hear(new Word(member, Standing.DEAD, suspected, self));
     }
 
-    // What it passes on.
+    // Dissemination.
 
     private void pass(Word word) {
         rumours.add(word);
@@ -352,7 +353,7 @@ public class SwimMember extends GroupMember {
         nextGossip = after(period - late, () -> this.gossip());
     }
 
-    /// It is time to pass on what it has heard.
+    /// Sends pending updates to random members.
     public void gossip() {
         for (int other : choose(settings.fanOut(), self)) {
             if (rumours.isEmpty()) {
@@ -371,7 +372,7 @@ public class SwimMember extends GroupMember {
         }
     }
 
-    /// It is time to compare what it knows with another.
+    /// Exchanges the full state with a random member (anti-entropy).
     public void syncWithAny() {
         scheduleSync(0);
         int other = random.nextInt(all.size() - 1);
@@ -386,7 +387,7 @@ public class SwimMember extends GroupMember {
         send(all.get(other), new SwimMessage.Sync(about(other), self, words, isAnswer));
     }
 
-    // Its node.
+    // Node lifecycle.
 
     @Override
     @NonEvent

@@ -5,7 +5,8 @@ import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.detector.swim.Standing;
 import io.faultline.model.recovery.Coordinator;
 
-/// Tells a controller what the member of [Swim] on its node takes partitions to be.
+/// Reports to a controller whether the [Swim] member on its node considers each shard alive,
+/// suspected or dead.
 @Entity
 final class SwimWitness extends GroupWitness implements SwimMember.Hearer {
 

@@ -1,45 +1,44 @@
 package io.faultline.model.detector;
 
-/// How much silence of one partition a watcher bears, which it may learn from what it hears: the
-/// rule of a detector, apart from who watches whom and from how often anything is sent.
+/// The timeout rule of a heartbeat failure detector: how long one shard may be silent before a
+/// watcher suspects it, and declares it failed. The rule may adapt to the heartbeats that it sees.
 ///
-/// It knows no actors, no network and no clock but the times that it is told: nanoseconds by the
-/// clock of the watcher.
+/// It is independent of actors and the network. All times are nanoseconds on the watcher's clock.
 public interface Tolerance {
 
-    /// The watcher begins to listen, or begins anew; what was learnt before is void.
+    /// Starts or restarts monitoring, and discards what was learnt before.
     default void begin(long now) {}
 
-    /// There is a sign of life that is no heartbeat, or one that says nothing of itself.
+    /// Records a sign of life without a sequence number.
     default void heard(long now) {}
 
-    /// There is a heartbeat.
+    /// Records a numbered heartbeat.
     ///
-    /// @param number of the period of the partition at whose beginning it was due
-    /// @param due when that was, by the clock of the partition
+    /// @param number its sequence number, which counts the shard's heartbeat periods
+    /// @param due its scheduled sending time, on the shard's clock
     default void heard(long now, long number, long due) {
         heard(now);
     }
 
-    /// The partition was asked, or has refused a question.
+    /// Records that the shard was probed, or has refused a probe.
     ///
-    /// @param silence since it was last heard
-    /// @param left how much longer it may last until the partition is suspected
+    /// @param silence the time since its last sign of life
+    /// @param left the remaining time until it is suspected
     default void asked(long silence, long left) {}
 
-    /// The silence since the partition was last heard that makes it suspected, if it lasts so long;
-    /// 0 or less if it is suspected although it was heard.
+    /// The silence since the last sign of life after which the shard is suspected; 0 or less if it
+    /// is suspected despite that sign.
     long suspicion();
 
-    /// The silence that makes it failed; not less than that which makes it suspected.
+    /// The silence after which the shard is declared failed; at least [#suspicion].
     long failure();
 
-    /// Whether it depends on what was heard; one that does not serves all partitions.
+    /// Whether the rule is stateful. A stateless one is shared by all shards.
     default boolean isLearning() {
         return true;
     }
 
-    /// What silence says that has lasted for so long.
+    /// Classifies a silence of this length.
     default Finding judge(long silence) {
         if (silence >= failure()) {
             return Finding.CONFIRM;

@@ -37,13 +37,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/// A member of a group that agrees on views, as [Views] says.
+/// The actor for one node in the view-based membership protocol ([Views]). In each round it probes
+/// the members that it watches on the rings, gossips accusations and rebuttals, and, if it is on
+/// the committee, votes on the next view.
 ///
-/// Members go by the numbers of their nodes. The one on the coordinator's node comes after them; it
-/// only listens and belongs to no view.
+/// Members are numbered like their nodes. The one on the coordinator's node comes last; it only
+/// observes, and belongs to no view.
 ///
-/// The view outlives a crash. A member that has crashed joins anew, but votes about the next view
-/// all the same: otherwise there would be no vote if too many had started again at once.
+/// The view survives a crash. A restarted member must rejoin, but still votes on the next view:
+/// otherwise no vote could succeed after many simultaneous restarts.
 @Entity
 public class ViewMember extends Actor implements Voter, Witness {
 
@@ -73,18 +75,18 @@ public class ViewMember extends Actor implements Voter, Witness {
     private Runnable coversUp = () -> {};
     private Optional<Timer> stable = Optional.empty();
 
-    /// Who is told on the node of a member what that believes.
+    /// A listener on the member's node for changes in its view of the group.
     public interface Hearer {
 
-        /// The member goes by another view than before.
+        /// Called when the member installs a new view.
         ///
-        /// @param isMember whether it belongs to it itself
+        /// @param isMember whether it belongs to that view itself
         void installed(MembershipView before, MembershipView view, boolean isMember);
 
-        /// A member of the view is accused, or no longer.
+        /// Called when a member of the view is accused or cleared.
         default void accused(int member, boolean isAccused) {}
 
-        /// More than half of the view seem to be gone, or no longer.
+        /// Called when this member loses or regains contact with a majority of the view.
         default void cutOff(boolean isCutOff) {}
     }
 
@@ -106,7 +108,7 @@ public class ViewMember extends Actor implements Voter, Witness {
         this.gossip = new GossipBuffer(first.size());
     }
 
-    /// Settles a member on each node, and one on the coordinator's.
+    /// Creates a member on each node, and an observer on the coordinator's node.
     static List<ViewMember> settle(Views settings, List<Node> nodes, Node coordinator) {
         var first = MembershipView.first(nodes.size());
         long seed = Kronos.random("views/rings").nextLong();
@@ -127,34 +129,34 @@ public class ViewMember extends Actor implements Voter, Witness {
         return host.resident(ViewMember.class, _ -> true);
     }
 
-    // What others on its node have to know.
+    // Queries and subscriptions.
 
-    /// Tells a listener on its node of everything that changes from now on.
+    /// Subscribes a listener on this node.
     @NonEvent
     public void tell(Hearer hearer) {
         hearers.add(hearer);
     }
 
-    /// The view by which it goes.
+    /// The current view.
     @NonEvent
     public MembershipView view() {
         return view;
     }
 
-    /// The next member of its view after it on a ring; itself if there is no other.
+    /// This member's successor on the first ring; itself if there is no other.
     @NonEvent
     public int next() {
         int next = rings.watched(0, self, view);
         return next < 0 ? self : next;
     }
 
-    /// Whether it belongs to its view.
+    /// Whether this member belongs to its current view.
     @NonEvent
     public boolean isMember() {
         return view.contains(self) && !isJoining;
     }
 
-    /// Whether it takes a member to be there, which is in the view and not accused.
+    /// Whether a member is in the view and not accused.
     @NonEvent
     public boolean isThere(int member) {
         return view.contains(member) && !hearsay.isAccused(member);
@@ -174,9 +176,9 @@ public class ViewMember extends Actor implements Voter, Witness {
         return members.mapToObj(this::name).toList();
     }
 
-    // Its rounds.
+    // Protocol rounds.
 
-    /// Begins to take part.
+    /// Starts the protocol.
     @NonEvent
     public void begin() {
         watch();
@@ -194,7 +196,7 @@ public class ViewMember extends Actor implements Voter, Witness {
         after(Math.max(0, wait), () -> this.round(round));
     }
 
-    /// A round begins: members that did not answer in the one before are accused, and asked again.
+    /// Runs one round: accuses silent members, installs a decided view, votes, and probes again.
     public void round(long round) {
         long now = Math.max(round, host().clock().counted() / settings.round().toNanos());
         current = now;
@@ -262,7 +264,7 @@ public class ViewMember extends Actor implements Voter, Witness {
         }
     }
 
-    /// It wants the first other member out of the view that is there.
+    /// Returns a dishonest proposal, which removes the first healthy other member.
     private Change lie(Runnable takesEffect) {
         takesEffect.run();
         return new Change(
@@ -282,7 +284,7 @@ public class ViewMember extends Actor implements Voter, Witness {
         }
     }
 
-    // What it hears.
+    // Message handling.
 
     @Override
     protected void handle(Message message) {
@@ -329,8 +331,8 @@ public class ViewMember extends Actor implements Voter, Witness {
         }
     }
 
-    /// It cannot be accused on the same ring again until the next view, as long as there are enough
-    /// other rings.
+    /// Rebuts an accusation against this member. That also disables the accuser's ring for it until
+    /// the next view, up to `tolerance` rings.
     private void contradict(Accusation said, long round) {
         if (!isMember()) {
             return;
@@ -347,9 +349,9 @@ public class ViewMember extends Actor implements Voter, Witness {
         hear(new Note(self, note, disabled), round);
     }
 
-    // Its view.
+    // View changes.
 
-    /// Goes by another view from now on.
+    /// Installs a new view.
     @NonEvent
     public void install(MembershipView next) {
         var before = view;
@@ -376,14 +378,14 @@ public class ViewMember extends Actor implements Voter, Witness {
         hearers.forEach(hearer -> hearer.installed(before, next, isMember()));
     }
 
-    /// The view has not changed for long enough.
+    /// Records that the view has become stable.
     public void settled(long number) {
         Kronos.observe(new ViewStable(host().id(), number));
     }
 
-    /// A script says which members are there.
+    /// Applies a scripted membership change.
     ///
-    /// @param left those that are no members cannot leave
+    /// @param left the members to remove; non-members are ignored
     public void change(List<Integer> left, List<Integer> joined) {
         var wanted =
                 new Change(
@@ -409,7 +411,7 @@ public class ViewMember extends Actor implements Voter, Witness {
         hasAsked = false;
     }
 
-    // Its lies.
+    // Byzantine faults.
 
     @Override
     @NonEvent
@@ -434,7 +436,7 @@ public class ViewMember extends Actor implements Voter, Witness {
         covered = Set.of();
     }
 
-    // Its node.
+    // Node lifecycle.
 
     @Override
     @NonEvent
@@ -443,7 +445,7 @@ public class ViewMember extends Actor implements Voter, Witness {
         gossip.forget();
     }
 
-    /// A member that starts again says so with a greater number than ever before.
+    /// A restarted member rejoins with a higher note number than it has ever used.
     @Override
     @NonEvent
     public void nodeRestarted() {

@@ -5,8 +5,8 @@ import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.membership.MembershipView;
 import io.faultline.model.recovery.Coordinator;
 
-/// Tells a controller what the member on its node takes others to be: those that are accused are
-/// suspect, and those no longer in the view have failed.
+/// Reports to a controller what the [Views] member on its node knows: the shards of accused nodes
+/// are suspected, and the shards of nodes removed from the view are declared failed.
 @Entity
 final class ViewWitness extends GroupWitness implements ViewMember.Hearer {
 

@@ -13,9 +13,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// Has the nodes of partitions agree on who belongs to them, view by view. Each is watched by
-/// others on several rings; whom they accuse can contradict, and is in the next view no longer
-/// unless it does.
+/// The settings of a view-based membership protocol, used as a failure detector. The nodes agree on
+/// a sequence of membership views. Each node is monitored by its neighbours on several rings; an
+/// accused node is removed from the next view unless it rebuts the accusation in time.
+/// [ViewMember] runs the protocol.
 @Definition(
         "nodes monitor each other on several rings and agree on membership views: an accused node"
                 + " is suspected, and a node removed from the view is declared failed")
@@ -97,7 +98,7 @@ public record Views(
         return round;
     }
 
-    /// The question, the accusation, the time to contradict, the next look, and the next view.
+    /// Sums the probe, the misses, the rebuttal time, the next check and the view installation.
     @Override
     public Duration detection() {
         return round.multipliedBy(1L + misses + rebuttal + check + finalise);
@@ -109,7 +110,7 @@ public record Views(
         return listenBeside(coordinator, healing, hosts.size());
     }
 
-    /// A controller hears what the member on its node hears.
+    /// A controller uses the view of the member on its node.
     @Override
     public HeartbeatListeners listenBeside(
             Coordinator controller, Healing healing, int partitions) {
@@ -124,7 +125,7 @@ public record Views(
         boolean isWatched = !context.truth().doMembersLead();
         var members = ViewMember.settle(this, context.members(), context.coordinator().host());
         FailureDetector.super.install(context);
-        // Where members lead, nothing need be known on the coordinator's node.
+        // If the members elect the leader, the observer on the coordinator's node is not needed.
         context.onStart(() ->
                 members.stream()
                         .limit(isWatched ? members.size() : members.size() - 1)
