@@ -5,8 +5,8 @@ import io.faultline.model.history.RequestLog;
 
 import java.util.function.Consumer;
 
-/// A proxy between one native process and its host's network stack, which can inspect the process's
-/// traffic, for example to record a database's transactions.
+/// A proxy between one native process and its host's simulated network stack. It can hold back or
+/// inspect the process's connections, for example to record a database's transactions.
 public interface SocketFilter extends Sockets {
     @FunctionalInterface
     interface Factory {
