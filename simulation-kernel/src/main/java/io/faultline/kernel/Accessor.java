@@ -11,13 +11,14 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/// Reads one component of a record class, for code that encodes observations.
+/// A fast reader for one component of a record class, used by the code that encodes a trace's
+/// observations.
 ///
-/// It reads by reflection at first. A component that is read often gets code of its own, which
-/// takes a while to make, and then reads in a fraction of the time. Several threads may use it.
+/// Reads by reflection at first. After many reads it generates a lambda with `LambdaMetafactory`,
+/// which is slow to create but much faster to call. Thread-safe.
 public final class Accessor {
 
-    /// So many reads come before code is made.
+    /// The number of reflective reads before a lambda is generated.
     static final int OFTEN = 1000;
 
     private static final ClassValue<List<Accessor>> OF_RECORD =
@@ -36,7 +37,7 @@ public final class Accessor {
     private final Integer usual; // null if nothing is
     private final boolean isNumber;
 
-    // The code has no state, so a thread may see it early, late or not at all.
+    // A benign race: the lambdas are stateless, so a thread may see them late or not at all.
     private Function<Object, Object> valueCode;
     private ToLongFunction<Object> numberCode;
     private int reads;
@@ -62,8 +63,8 @@ public final class Accessor {
 
     /// The accessors of a record class, in the order of its components.
     ///
-    /// @throws IllegalArgumentException if it is none, or if its module does not let the kernel
-    ///   read it
+    /// @throws IllegalArgumentException if the class is not a record, or its module is not open to
+    ///   the kernel
     public static List<Accessor> of(Class<?> type) {
         return OF_RECORD.get(type);
     }
@@ -78,17 +79,17 @@ public final class Accessor {
         return isNumber;
     }
 
-    /// Whether the component is declared to be [Usually] something.
+    /// Whether the component is annotated with [Usually].
     public boolean hasUsual() {
         return usual != null;
     }
 
-    /// Whether a value is what the component is [Usually].
+    /// Whether a value equals the component's [Usually] value.
     public boolean isUsual(Object value) {
         return usual != null && usual.equals(value);
     }
 
-    /// The component of a record.
+    /// Reads the component of a record.
     public Object value(Object record) {
         var code = valueCode;
         if (code != null) {
@@ -97,7 +98,7 @@ public final class Accessor {
         return isNumber && numberCode != null ? boxed(number(record)) : reflect(record);
     }
 
-    /// The component of a record, without a box, if it [is a number][#isNumber].
+    /// Reads the component without boxing; only for a component that [is a number][#isNumber].
     public long number(Object record) {
         var code = numberCode;
         return code == null ? ((Number) reflect(record)).longValue() : code.applyAsLong(record);
@@ -124,8 +125,8 @@ public final class Accessor {
         }
     }
 
-    /// The JVM makes no such code for a record of another module or class loader, which is then
-    /// read as before.
+    /// Generates the lambda. This fails for a record in another module or class loader, which is
+    /// then still read by reflection.
     @SuppressWarnings("unchecked") // the code is made for these types
     private void makeCode() {
         try {

@@ -1,10 +1,11 @@
 package io.faultline.kernel;
 
-/// An answer that is wanted at once: a name for the trace or a message, a place in a collection.
+/// A thread-local marker that an entity's `toString`, `equals`, `hashCode` or `compareTo` is
+/// running. For use by woven code only.
 ///
-/// `toString`, `equals`, `hashCode` and `compareTo` are no events, but may call methods that are,
-/// such as accessors. While one of them runs, a method with a result is an ordinary one: it posts
-/// nothing and waits for nothing, in a run and outside. Not for use by hand.
+/// These methods are not simulation events and must return at once, but they may call methods that
+/// are events, such as accessors. While the marker is set, an event method with a result executes
+/// as an ordinary call: it posts nothing and does not block, inside or outside a run.
 public final class Answer {
 
     private static final ThreadLocal<Answer> OF_THREAD = ThreadLocal.withInitial(Answer::new);
@@ -13,17 +14,17 @@ public final class Answer {
 
     private Answer() {}
 
-    /// Begins an answer, perhaps within another.
+    /// Enters such a method; calls may nest.
     public static void begin() {
         OF_THREAD.get().depth++;
     }
 
-    /// Ends the answer that was begun last.
+    /// Leaves the innermost such method.
     public static void end() {
         OF_THREAD.get().depth--;
     }
 
-    /// Whether the calling thread is giving one.
+    /// Whether the calling thread is inside such a method.
     public static boolean isBeingGiven() {
         return OF_THREAD.get().depth > 0;
     }

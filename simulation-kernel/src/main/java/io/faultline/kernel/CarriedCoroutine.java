@@ -1,12 +1,14 @@
 package io.faultline.kernel;
 
-/// A coroutine on the JDK's own continuations that may also keep its thread when it waits.
+/// A simulation coroutine built on a JDK continuation that can also suspend while pinned, that is,
+/// below a native frame or class initialiser. In that case it keeps its carrier thread, and
+/// [CarrierCoroutines] continues the run on another thread.
 final class CarriedCoroutine implements Coroutine {
 
     private final ContinuationCoroutine code;
     private final CarrierCoroutines carriers;
 
-    /// On which thread it is; null if it was left without one.
+    /// The thread that the coroutine is mounted on; null while it is unmounted.
     private volatile Thread thread;
 
     CarriedCoroutine(Runnable code, CarrierCoroutines carriers) {

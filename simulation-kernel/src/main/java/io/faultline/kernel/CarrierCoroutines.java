@@ -7,29 +7,30 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
-/// Coroutines on threads that do nothing else, of which one runs at a time.
+/// Runs a simulation's coroutines as JDK continuations on dedicated carrier threads, of which only
+/// one runs at a time.
 ///
-/// A coroutine that waits where it cannot be left, below native code or a class initialiser, keeps
-/// its thread, and another one drives the run on. That takes no part in what happens: whose turn it
-/// is, the events say.
+/// A coroutine that blocks while pinned (below native code or a class initialiser) keeps its
+/// thread, and another thread takes over the event loop. This does not affect determinism: the
+/// event order alone decides what runs next.
 final class CarrierCoroutines implements Coroutines {
 
     private final Duration patience;
 
-    /// Which thread runs.
+    /// The only thread that may run now.
     private volatile Thread turn;
 
-    /// The one that resumes coroutines; the others were kept by one.
+    /// The thread that runs the event loop; all other threads are held by pinned coroutines.
     private Thread driver;
 
     private Runnable driving;
 
-    /// @param patience how long, in real time, before a run is called slow
+    /// @param patience the real time after which a run is reported as slow
     CarrierCoroutines(Duration patience) {
         this.patience = patience;
     }
 
-    /// Ends a thread that drove the run until a coroutine kept it.
+    /// Unwinds a former driver thread once its pinned coroutine has released it.
     @SuppressWarnings("PMD.DoNotExtendJavaLangError") // Who catches exceptions must not catch it.
     private static final class Replaced extends Error {
         @Serial private static final long serialVersionUID = 1;
@@ -94,14 +95,14 @@ final class CarrierCoroutines implements Coroutines {
         }
     }
 
-    /// Runs what keeps a thread until it waits again or is over.
+    /// Hands control to the thread of a pinned coroutine until that blocks again or finishes.
     void lend(Thread keeper) {
         var me = Thread.currentThread();
         pass(keeper);
         await(me);
     }
 
-    /// Keeps the calling thread until [#lend] has it go on.
+    /// Parks the calling thread with its pinned coroutine until [#lend] resumes it.
     void keep() {
         var me = Thread.currentThread();
         if (driver == me) {
@@ -112,9 +113,9 @@ final class CarrierCoroutines implements Coroutines {
         await(me);
     }
 
-    /// A coroutine has left the calling thread.
+    /// Called after a coroutine has yielded or finished on the calling thread.
     ///
-    /// @throws Replaced if that does not drive the run any more
+    /// @throws Replaced if the thread is no longer the driver
     void left() {
         if (driver != Thread.currentThread()) {
             throw new Replaced();

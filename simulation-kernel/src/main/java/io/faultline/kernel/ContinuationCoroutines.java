@@ -2,7 +2,8 @@ package io.faultline.kernel;
 
 import java.util.function.Supplier;
 
-/// Coroutines on the thread that runs the simulation.
+/// Runs a simulation's coroutines as JDK continuations, directly on the thread that runs the event
+/// loop, so that suspending and resuming an event needs no thread switch.
 final class ContinuationCoroutines implements Coroutines {
 
     @Override

@@ -2,15 +2,17 @@ package io.faultline.kernel;
 
 import java.util.function.Supplier;
 
-/// The coroutines of one run, and what resumes them.
+/// The strategy with which one simulation run implements blocking events: creates the coroutines,
+/// and runs the event loop that resumes them. Implementations use JDK continuations or virtual
+/// threads.
 interface Coroutines {
 
-    /// A coroutine for some code, which has not begun.
+    /// Creates an unstarted coroutine.
     Coroutine make(Runnable code);
 
-    /// Runs the code that resumes the coroutines, and returns what it returns or throws.
+    /// Runs the event loop, and returns its result or rethrows its exception.
     ///
-    /// @param whenSlow called now and then if it takes long, while it goes on; may throw, which
-    ///   leaves the code where it is
+    /// @param whenSlow called periodically if the loop takes long; may throw, which abandons the
+    ///   wait without stopping the loop
     <T> T drive(Supplier<T> driver, Runnable whenSlow);
 }

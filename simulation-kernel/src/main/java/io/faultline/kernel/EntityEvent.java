@@ -1,9 +1,11 @@
 package io.faultline.kernel;
 
-/// The call of an event method of an entity. The weaver writes a subclass for each such method.
+/// The base class for a simulation event that calls an event method of an entity. The bytecode
+/// weaver generates one subclass for each such method.
 public abstract class EntityEvent extends PostedEvent {
 
-    /// Kept here and not in the subclass, so that the event list can read it without a call.
+    /// Stored here and not in the subclass, so that the event queue reads it without a virtual
+    /// call.
     final Object receiver;
 
     protected EntityEvent(Object entity) {

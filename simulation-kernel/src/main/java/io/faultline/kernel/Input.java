@@ -8,8 +8,8 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 
-/// What other threads hand to a run while it goes on at a [Pace]: what people click, what a live
-/// system reports.
+/// A thread-safe channel for external input, such as user actions or reports from a live system,
+/// into a simulation that runs in real time at a [Pace].
 ///
 /// ```java
 /// var orders = new Input<Order>(order -> shop.receive(order));   // posts an event
@@ -18,22 +18,22 @@ import java.util.function.Consumer;
 /// orders.send(order);                                            // in any thread, meanwhile
 /// ```
 ///
-/// Values wait until the run is between two slices of its pace, every few milliseconds of real
-/// time, and are then received in the order in which they came. When that is, no seed decides. So
-/// it is written down, and [#repeat] gives another run the same values at the same virtual times.
+/// Values are queued and delivered in order between two time slices, every few milliseconds of real
+/// time. The seed does not determine these moments, so each delivery is recorded, and [#repeat]
+/// replays the same values at the same virtual times.
 ///
-/// @param <T> what is sent; not to be changed afterwards
+/// @param <T> the type of the values, which must not be modified after sending
 public final class Input<T> {
 
-    /// A value, and when the run got it.
+    /// A value, and the virtual time of its delivery.
     public record Received<T>(SimTime time, T value) {}
 
     private final Consumer<? super T> receiver;
     private final Queue<T> sent = new ConcurrentLinkedQueue<>();
     private final List<Received<T>> received = new ArrayList<>();
 
-    /// @param receiver what to do with a value: code as in [Simulation#within], whose calls of
-    ///   entities are posted
+    /// @param receiver handles each value; runs as in [Simulation#within], so its calls of entities
+    ///   are posted as events
     public Input(Consumer<? super T> receiver) {
         this.receiver = receiver;
     }
@@ -43,16 +43,16 @@ public final class Input<T> {
         sent.add(value);
     }
 
-    /// What the run has got so far, to be asked when it is over or stands still.
+    /// The values delivered so far. Call only when the run has ended or is paused.
     public List<Received<T>> received() {
         return List.copyOf(received);
     }
 
-    /// Runs a simulation with what another run has got, in place of anything that is sent: the same
-    /// model with the same seed does the same.
+    /// Runs a simulation with recorded input instead of live input. The same model with the same
+    /// seed then behaves identically.
     ///
-    /// @param recorded what the other run has [#received]
-    /// @param end runs every event whose time is not after it
+    /// @param recorded the values that another run has [#received]
+    /// @param end all events up to and including this time are run
     public Outcome repeat(Simulation simulation, List<Received<T>> recorded, SimTime end) {
         for (var each : recorded) {
             if (each.time().isAfter(end)) {
@@ -67,7 +67,7 @@ public final class Input<T> {
         return simulation.runUntil(end);
     }
 
-    /// Has the simulation receive whatever waits.
+    /// Delivers all queued values to the simulation.
     void deliver(Simulation simulation) {
         for (var value = sent.poll(); value != null; value = sent.poll()) {
             receive(simulation, value);

@@ -1,19 +1,20 @@
 package io.faultline.kernel;
 
-/// Thrown where an event waits, because another event has interrupted it: a machine breaks down
-/// while it works, a customer is called away from the queue.
+/// Thrown at the point where a simulation event is blocked, when another event interrupts it; for
+/// example, a machine breaks down during a job. The simulation's analogue of
+/// `InterruptedException`.
 ///
-/// What the event waited for it does not get: it has left the line, and what it brought stays its
-/// own. What it had before, such as the places of a resource, it keeps, so `finally` is where to
-/// give that back. An interruption that the event does not catch ends the run, and says which event
-/// was interrupted by which.
+/// The interrupted event leaves the wait queue: it does not get what it waited for, and keeps any
+/// item that it was trying to put. It also keeps what it already held, such as units of a resource,
+/// so release those in `finally`. An uncaught interruption ends the run, with a message that names
+/// both events.
 public final class Interruption extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
     private final transient Object reason;
 
-    /// The event that was interrupted, which alone gets it.
+    /// The interrupted event, which is the only one to receive this exception.
     final transient PostedEvent event;
 
     Interruption(PostedEvent event, String by, Object reason) {
@@ -22,7 +23,7 @@ public final class Interruption extends RuntimeException {
         this.reason = reason;
     }
 
-    /// Why: whatever the other event gave as its reason.
+    /// The reason that the interrupting event gave.
     public Object reason() {
         return reason;
     }

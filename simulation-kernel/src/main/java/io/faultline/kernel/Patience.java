@@ -7,15 +7,17 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/// How a thread waits for a run that goes on on another one.
+/// Blocks the calling thread until a simulation that runs on another thread has finished, and calls
+/// a watchdog callback at fixed intervals of real time. Thread interrupts are deferred until the
+/// wait ends.
 final class Patience {
 
     private Patience() {}
 
-    /// Waits for a result, and returns it or throws what came instead.
+    /// Waits for a result, and returns it or rethrows its exception.
     ///
-    /// @param patience how long, in real time, before the run is called slow
-    /// @param whenSlow called as often as that is over; may throw, which ends the wait
+    /// @param patience the real time between calls of `whenSlow`
+    /// @param whenSlow called each time that interval elapses; may throw, which ends the wait
     static <T> T await(Future<T> result, Duration patience, Runnable whenSlow) {
         boolean interrupted = false;
         try {

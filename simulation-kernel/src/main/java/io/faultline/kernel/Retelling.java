@@ -1,14 +1,14 @@
 package io.faultline.kernel;
 
-/// A copy of a trace in which some observations are replaced by others. Each entry keeps its index,
-/// time, actor and cause.
+/// Builds a copy of a simulation [Trace], entry by entry, in which observations may be replaced by
+/// others. Each entry keeps its index, time, actor and cause.
 public final class Retelling {
 
     private final Trace trace = new Trace();
 
-    /// Adds the next entry of the original.
+    /// Appends the next entry of the original trace.
     ///
-    /// @param what takes the place of its observation
+    /// @param what the observation to store instead of the entry's own
     public void add(Trace.Entry entry, Observation what) {
         if (entry.index() != trace.size()) {
             throw new IllegalArgumentException(
@@ -18,7 +18,7 @@ public final class Retelling {
                 new Trace.Entry(entry.index(), entry.time(), entry.actor(), what, entry.cause()));
     }
 
-    /// The copy as far as it has been made.
+    /// The copy built so far.
     public Trace trace() {
         return trace;
     }

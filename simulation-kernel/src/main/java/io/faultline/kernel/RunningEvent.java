@@ -1,6 +1,7 @@
 package io.faultline.kernel;
 
-/// An event that has begun, for others to interrupt it before it is over.
+/// A handle to a simulation event that has started, through which other events can interrupt it
+/// while it is blocked.
 ///
 /// ```java
 /// var work = Kronos.running();      // in the event that works
@@ -20,29 +21,30 @@ public final class RunningEvent {
         this.event = event;
     }
 
-    /// Has an [Interruption] thrown where the event waits, at the local clock of the caller.
+    /// Throws an [Interruption] where the event is blocked, at the caller's local virtual time.
     ///
-    /// An event that has at this instant got what it waited for keeps it, and is interrupted at its
-    /// next wait.
+    /// If the event's wait was satisfied at this same instant, the event keeps the result and is
+    /// interrupted at its next wait.
     ///
-    /// @param reason what the interrupted event is to know; for people too, who read its `toString`
-    /// @return false if the event is over, or is the caller itself, in which case nothing happens
+    /// @param reason passed to the interrupted event; its `toString` appears in messages
+    /// @return false if the event has finished or is the caller itself, in which case nothing
+    ///   happens
     public boolean interrupt(Object reason) {
         simulation.arrive();
         return isWaiting() && worker.waitsFor.interrupt(reason);
     }
 
-    /// Whether it is suspended in the middle.
+    /// Whether the event is blocked.
     public boolean isWaiting() {
         return worker.waitsFor != null && worker.waitsFor.waitingEvent() == event;
     }
 
-    /// Whether it has run to its end.
+    /// Whether the event has finished.
     public boolean isOver() {
         return !isWaiting() && !simulation.isRunning(event);
     }
 
-    /// Whose event it is; null if it belongs to no entity.
+    /// The entity that the event belongs to; null if there is none.
     public Object entity() {
         return event.entity();
     }

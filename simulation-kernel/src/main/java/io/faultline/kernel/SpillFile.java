@@ -7,15 +7,16 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// A temporary file that is deleted as soon as it is open, so that nothing remains even if the
-/// process is killed. Its space is released when this object is garbage collected.
+/// An append-only temporary file to which a trace spills program output. The file is unlinked as
+/// soon as it is open, so nothing remains even if the process is killed. Its space is released when
+/// this object is garbage collected.
 final class SpillFile {
 
     /// A search may not need a full collection for hours, while the files of its finished runs fill
     /// the disk. So one is requested after this many bytes, as the JDK does for direct buffers.
     private static final long BETWEEN_COLLECTIONS = 256 << 20;
 
-    /// What a file counts as at least, which limits the number of open ones.
+    /// The minimum size charged for each file, which limits the number of open files.
     private static final long PER_FILE = 4 << 20;
 
     private static final AtomicLong UNCOLLECTED = new AtomicLong();

@@ -8,10 +8,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The entries of a [Trace] that are stored in a file, in pages. What remains in memory is less
-/// than a byte for each entry, and the pages that were read last.
+/// Stores the text lines (program output) of a large [Trace] in a temporary file instead of on the
+/// heap. Lines are written in pages, and a bitmap with rank counts maps trace indexes to lines.
+/// Memory use is less than one byte per entry, plus a small cache of recently read pages.
 ///
-/// Several threads may read it once nothing is added any more.
+/// Several threads may read concurrently once nothing more is added.
 final class SpilledLines {
 
     private static final int PAGE = 1 << 15;
@@ -23,7 +24,7 @@ final class SpilledLines {
     private static final int LENGTH = SOURCE + Integer.BYTES;
     private static final int TEXT = LENGTH + Integer.BYTES;
 
-    /// What many lines have in common.
+    /// The actor and the non-text components, which many lines share.
     private record Source(String actor, TextLine blank) {}
 
     /// @param first the number of its first line
@@ -38,7 +39,7 @@ final class SpilledLines {
     private final List<Source> sources = new ArrayList<>();
     private final Map<Source, Integer> numbers = new HashMap<>(); // looked up, never iterated
 
-    // For every 64 entries of the trace: which of them are here, and how many before them.
+    // For every 64 trace entries: a bitmap of the spilled ones, and the number spilled before.
     private long[] bits = new long[1];
     private int[] ranks = new int[1];
     private int words;
@@ -52,15 +53,15 @@ final class SpilledLines {
     private final int[] openStarts = new int[PAGE / TEXT];
     private ByteBuffer open = ByteBuffer.allocate(PAGE);
 
-    /// Readers may race for it, since pages are immutable.
+    /// Accessed without locking, which is safe because pages are immutable.
     private final Page[] cache = new Page[CACHED];
 
-    /// Whether an entry of the trace is here.
+    /// Whether the trace entry with an index is spilled.
     boolean has(int index) {
         return index / Long.SIZE < words && (bits[index / Long.SIZE] & 1L << index) != 0;
     }
 
-    /// How many of the entries before one are here.
+    /// The number of spilled entries before an index.
     int before(int index) {
         int word = index / Long.SIZE;
         return word < words ? ranks[word] + Long.bitCount(bits[word] & (1L << index) - 1) : count;
@@ -113,7 +114,7 @@ final class SpilledLines {
         count++;
     }
 
-    /// @param index of an entry that it [has][#has]
+    /// @param index the index of a spilled entry; see [#has]
     Trace.Entry get(int index) {
         int line = before(index);
         if (line >= firsts[written]) {

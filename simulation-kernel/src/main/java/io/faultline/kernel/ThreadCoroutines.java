@@ -6,20 +6,21 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 
-/// Coroutines on virtual threads.
+/// Runs each of a simulation's coroutines on its own virtual thread.
 ///
-/// What resumes them runs on one too, since control changes hands many times faster between two
-/// virtual threads than between one and a thread of the operating system.
+/// The event loop also runs on a virtual thread, because a handoff between two virtual threads is
+/// many times faster than one between a virtual thread and a platform thread.
 final class ThreadCoroutines implements Coroutines {
 
-    /// The JVM keeps virtual threads that are started alone until they end, but those of an
-    /// executor only as long as that. So a run that is dropped takes along what waits in it.
+    /// The JVM retains directly started virtual threads until they end, but an executor's threads
+    /// only as long as the executor. So the blocked threads of a discarded run are garbage
+    /// collected.
     private final Executor threads =
             Executors.newThreadPerTaskExecutor(Thread.ofVirtual().factory());
 
     private final Duration patience;
 
-    /// @param patience how long, in real time, before a run is called slow
+    /// @param patience the real time after which a run is reported as slow
     ThreadCoroutines(Duration patience) {
         this.patience = patience;
     }

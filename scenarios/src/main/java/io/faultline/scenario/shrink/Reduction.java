@@ -175,7 +175,7 @@ final class Reduction {
     private boolean isTaken(Trial trial) {
         var text = trial.draft().yaml();
         if (refused.contains(text)) {
-            return false; // The same was tried at the same time.
+            return false; // An identical candidate was in the same batch.
         }
         if (!trial.meant().equals(scenario)) {
             var again = trial.run().flatMap(Reduction::result);
@@ -192,7 +192,7 @@ final class Reduction {
         }
         scenario = trial.meant();
         draft = trial.draft();
-        refused.add(text); // There is no way back.
+        refused.add(text); // Prevents cycles.
         return true;
     }
 

@@ -58,7 +58,7 @@ public record Goal(Threshold threshold) {
     /// @param all the total number of planned runs
     boolean isHopeless(Trial trial, int all) {
         if (!asksForMore() && trial.all(figure()).orElse(null) instanceof Tally sum) {
-            return sum.count() > threshold.bound() * all; // It can only become more.
+            return sum.count() > threshold.bound() * all; // A count can only grow.
         }
         return !isReached(trial)
                 && switch (threshold.statistic()) {
@@ -93,7 +93,7 @@ public record Goal(Threshold threshold) {
     private boolean isMeanHopeless(Trial trial) {
         double bound = threshold.bound();
         if (trial.all(figure()).orElse(null) instanceof Most) {
-            return true; // What has happened once cannot be undone.
+            return true; // Further runs cannot lower a maximum.
         }
         var values = trial.values(figure());
         if (values.length < 2) {

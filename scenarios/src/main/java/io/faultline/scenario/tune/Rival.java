@@ -12,36 +12,36 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Settings that reach the goals and were run with all seeds. Others that were run with a few of
-/// them are given up as soon as these would be chosen before them.
+/// A candidate in `tune` that meets the goals and has been run with all seeds. Serves as the
+/// benchmark for pruning: a partly run candidate is dropped as soon as this one would be chosen
+/// over it.
 ///
-/// What is counted can only become more with further seeds, so that this is often certain: settings
-/// with one mistake so far have more in the end than those that made none with all seeds. Else it
-/// takes a difference that is not by chance, between runs with the same seeds.
+/// Counts can only grow with further seeds, so the decision is often certain: a candidate with one
+/// false failure so far cannot beat one that had none with all seeds. Otherwise pruning requires a
+/// significant difference between runs with the same seeds.
 ///
-/// @param settings what was run with all seeds
-/// @param today today's settings
-/// @param costs what shall be small
-/// @param goals that are to be reached
+/// @param settings the fully run candidate
+/// @param today the current settings
+/// @param costs the objectives to optimise
+/// @param goals the constraints to meet
 record Rival(Trial settings, Trial today, List<Cost> costs, List<Goal> goals) {
 
-    /// Of many comparisons some are wrong by chance; this keeps them rare.
+    /// The significance level; strict, because many comparisons are made.
     private static final double CHANCE = 0.01;
 
     private static final int FEW = 3;
 
-    /// How a cost of others compares with that of the rival, when they will have been run with all
-    /// seeds.
+    /// How another candidate's cost will compare with this one's after all seeds have run.
     private enum Outlook {
         MORE,
-        /// As much at least.
+        /// Certainly at least as high.
         NO_LESS,
-        /// As much or more, so far.
+        /// At least as high so far.
         PERHAPS_NO_LESS,
         PERHAPS_LESS
     }
 
-    /// What is counted of it in each run, by seed.
+    /// The sum of the failures and counted costs of each run, by seed.
     Map<Long, Double> counted() {
         var all = settings.bySeed(Figure.FAILING);
         costs.stream()
@@ -52,7 +52,7 @@ record Rival(Trial settings, Trial today, List<Cost> costs, List<Goal> goals) {
         return all;
     }
 
-    /// Why others will not be chosen; nothing if they may be.
+    /// The reason why another candidate cannot be chosen; empty if it still can.
     Optional<String> beats(Trial other) {
         var failing = ofCounts(settings.values(Figure.FAILING), other.values(Figure.FAILING));
         if (failing == Outlook.MORE) {
@@ -95,15 +95,15 @@ record Rival(Trial settings, Trial today, List<Cost> costs, List<Goal> goals) {
         return difference.chance() < CHANCE ? Outlook.MORE : Outlook.PERHAPS_NO_LESS;
     }
 
-    /// What others have counted so far is the least that they will have.
+    /// Compares counts: the other candidate's count so far is a lower bound of its final count.
     private static Outlook ofCounts(double[] all, double[] soFar) {
         double sum = Arrays.stream(all).sum();
         double least = Arrays.stream(soFar).sum();
         return least > sum ? Outlook.MORE : least == sum ? Outlook.NO_LESS : Outlook.PERHAPS_LESS;
     }
 
-    /// Whether it is chosen before others that cost the same: it changes fewer settings, or as many
-    /// and is closer to the goals, whatever further seeds bring.
+    /// Whether this candidate wins a tie on cost: it changes fewer settings, or equally many and is
+    /// significantly closer to the goals.
     private boolean isPreferredTo(Trial other) {
         long more = other.changed(today) - settings.changed(today);
         return more > 0
@@ -112,8 +112,8 @@ record Rival(Trial settings, Trial today, List<Cost> costs, List<Goal> goals) {
                         && goals.stream().allMatch(it -> isCloser(it, other));
     }
 
-    /// Whether the next runs with other settings would be further from a goal as well, each of
-    /// them.
+    /// Whether the prediction interval for one more run puts the other candidate further from a
+    /// goal's bound.
     private boolean isCloser(Goal goal, Trial other) {
         var margin = goal.margin();
         var pairs = settings.pairs(other, margin.figure());
@@ -139,7 +139,7 @@ record Rival(Trial settings, Trial today, List<Cost> costs, List<Goal> goals) {
         return squares;
     }
 
-    /// Why one of several rivals would be chosen before others.
+    /// The reason why one of several benchmarks would be chosen over a candidate, if any.
     static Optional<String> beats(Collection<Rival> rivals, Trial other) {
         return rivals.stream()
                 .map(rival -> rival.beats(other))

@@ -8,7 +8,8 @@ import io.faultline.scenario.compare.Figure;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The part of `tune.html` that plots each goal and cost against the only varied setting.
+/// Renders the charts in `tune.html` that plot each goal and cost metric against the varied
+/// setting. Used when a single setting of real programs is tuned.
 record SettingCurves(TuningReport report, Tuning tuning) {
 
     /// Whether a single setting of programs was measured at several values.

@@ -20,7 +20,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.StreamSupport;
 
-/// What is known of settings that are tried: the runs with them so far.
+/// One candidate combination of settings in `tune`, with the measurements of its runs so far, by
+/// seed. Computes pooled statistics and paired comparisons with other candidates, and records
+/// whether and why the candidate was pruned.
 final class Trial {
 
     private static final int OPEN = 2;
@@ -32,13 +34,13 @@ final class Trial {
     private String givenUp = "";
     private boolean isDisqualified;
 
-    /// What is kept of a run.
+    /// The retained data of one run.
     ///
-    /// @param found by the position of the metric; null where it was not measured
+    /// @param found indexed like the metric names; null where a metric was not measured
     private record Run(int exitCode, Measurement... found) {}
 
-    /// @param metrics the names of those that are kept
-    /// @param planned how many runs there will be
+    /// @param metrics the names of the metrics to retain
+    /// @param planned the total number of planned runs
     Trial(Cell cell, List<String> metrics, int planned) {
         this.cell = cell;
         this.metrics = metrics;
@@ -49,7 +51,7 @@ final class Trial {
         return cell;
     }
 
-    /// @param measurements what the metrics found in a run, by name
+    /// @param measurements the run's measurements, by metric name
     void add(long seed, int exitCode, Map<String, Measurement> measurements) {
         var found = metrics.stream().map(measurements::get).toArray(Measurement[]::new);
         runs.put(seed, new Run(exitCode, found));
@@ -59,9 +61,9 @@ final class Trial {
         return runs.size();
     }
 
-    /// The first of some seeds with which it was not run yet.
+    /// The next seeds that this candidate has not run yet.
     ///
-    /// @param until how many runs there will be then
+    /// @param until the number of runs to reach
     List<Long> left(List<Long> seeds, int until) {
         return seeds.stream()
                 .filter(seed -> !runs.containsKey(seed))
@@ -69,21 +71,21 @@ final class Trial {
                 .toList();
     }
 
-    /// A figure of each run that has it, by seed.
+    /// A statistic of each run that has it, by seed.
     Map<Long, Double> bySeed(Figure figure) {
         var values = new HashMap<Long, Double>();
         runs.forEach((seed, run) -> value(run, figure).ifPresent(it -> values.put(seed, it)));
         return values;
     }
 
-    /// How many settings are not as they are today.
+    /// The number of settings that differ from the current ones.
     long changed(Trial today) {
         return cell.values().entrySet().stream()
                 .filter(it -> !it.getValue().equals(today.cell.values().get(it.getKey())))
                 .count();
     }
 
-    /// Why no more runs are made with these settings; empty as long as they are worth it.
+    /// Why this candidate was pruned; empty while it is still being run.
     String givenUp() {
         return givenUp;
     }
@@ -92,7 +94,7 @@ final class Trial {
         givenUp = why;
     }
 
-    /// Gives up settings whose runs measured nothing meaningful.
+    /// Prunes a candidate whose runs measured nothing meaningful.
     void disqualify(String why) {
         giveUp(why);
         isDisqualified = true;
@@ -106,7 +108,7 @@ final class Trial {
         return !givenUp.isEmpty();
     }
 
-    /// What a metric found in all runs together, if it was measured.
+    /// A metric's measurements pooled over all runs, if it was measured.
     Optional<Measurement> all(Figure figure) {
         int metric = metrics.indexOf(figure.metric());
         var parts =
@@ -117,7 +119,8 @@ final class Trial {
         return parts.isEmpty() ? Optional.empty() : Optional.of(Measurement.merge(parts));
     }
 
-    /// A figure of all runs together. What is counted or summed up is the mean of the runs.
+    /// A statistic over all runs: the mean per run for counts and sums, and otherwise the statistic
+    /// of the pooled measurements.
     OptionalDouble value(Figure figure) {
         if (figure.equals(Figure.FAILING)) {
             return Arrays.stream(values(figure)).average();
@@ -131,7 +134,7 @@ final class Trial {
                 : value(all.get(), figure);
     }
 
-    /// A figure of all runs that there will be, if nothing is counted in those that are left.
+    /// The best-case final value of a statistic, assuming that the remaining runs add no counts.
     OptionalDouble atBest(Figure figure) {
         var value = value(figure);
         return isCounted(figure) && value.isPresent() && runs.size() < planned
@@ -139,14 +142,15 @@ final class Trial {
                 : value;
     }
 
-    /// Whether it can only become more with further runs, and its mean is that of the runs.
+    /// Whether a statistic is a count or sum: its total can only grow with further runs, and it is
+    /// reported as the mean per run.
     boolean isCounted(Figure figure) {
         return figure.equals(Figure.FAILING)
                 || isSum(figure)
                 || all(figure).filter(Tally.class::isInstance).isPresent();
     }
 
-    /// A figure of each run that has it, in the order of their seeds.
+    /// A statistic of each run that has it, in seed order.
     double[] values(Figure figure) {
         return values(figure, runs.keySet());
     }
@@ -158,9 +162,9 @@ final class Trial {
                 .toArray();
     }
 
-    /// The same figure of the runs that this and another trial have, one beside the other.
+    /// The values of a statistic in this and another candidate, paired by seed.
     ///
-    /// @return two rows
+    /// @return two rows: this candidate's values, then the other's
     double[][] pairs(Trial other, Figure figure) {
         var seeds =
                 runs.keySet().stream()
@@ -171,7 +175,7 @@ final class Trial {
         return new double[][] {values(figure, seeds), other.values(figure, seeds)};
     }
 
-    /// How a figure of all runs together differs from that of others with the same seeds.
+    /// Compares a statistic with that of another candidate, using the seeds that both have run.
     Contrast contrast(Trial other, Figure figure) {
         if (isCounted(figure)) {
             var pairs = pairs(other, figure);
@@ -200,14 +204,14 @@ final class Trial {
         return found == null ? OptionalDouble.empty() : value(found, figure);
     }
 
-    /// A share of nothing is no number here, or it would look like a success.
+    /// An empty measurement has no value here, because zero would look like a success.
     private static OptionalDouble value(Measurement found, Figure figure) {
         return found.isEmpty() && !(found instanceof Samples && isSum(figure))
                 ? OptionalDouble.empty()
                 : found.value(figure.statistic().orElse(Statistic.Plain.VALUE));
     }
 
-    /// Whether it is a sum over a run, which is 0 where there is nothing.
+    /// Whether a statistic is a count or total of samples, which is 0 if there are none.
     private static boolean isSum(Figure figure) {
         return figure.statistic()
                 .filter(it -> it == Statistic.Plain.COUNT || it == Statistic.Plain.TOTAL)

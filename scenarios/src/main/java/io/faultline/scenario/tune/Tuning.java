@@ -25,23 +25,22 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/// Looks for the settings that reach some goals at the least cost.
+/// The [Planner] behind `faultline tune`: searches candidate settings for those that meet the goals
+/// at the lowest cost, using a racing algorithm.
 ///
-/// All settings are run with the same seeds: first with a few, then with more and more. The best so
-/// far is run with all of them at once, and is a measure for the others: what would not reach the
-/// goals, or would not be chosen before it, is given up early. If another one is the best then, it
-/// is the next measure. The best is run with seeds that had no say in the choice, and so are
-/// today's settings: that shows whether it is better, since of many the one that was lucky looks
-/// best.
+/// All candidates run with the same seeds, in stages of increasing size. The best candidate so far
+/// runs with all seeds at once and becomes a benchmark ([Rival]); candidates that cannot meet the
+/// goals or beat a benchmark are pruned early. Finally, the winner and the current settings are
+/// compared on held-out seeds, because the best of many candidates may just have been lucky.
 public final class Tuning implements Planner {
 
-    /// The parts of the seeds after which settings are given up.
+    /// The fractions of the seeds after which candidates are pruned.
     private static final List<Double> STAGES = List.of(0.1, 0.2, 0.4, 0.7, 1.0);
 
-    /// One run shows nothing of chance.
+    /// The minimum number of runs, since one run gives no estimate of the variance.
     private static final int FEWEST = 2;
 
-    /// How many settings are run with all seeds before the others are run with more.
+    /// The most candidates that run with all seeds in one stage.
     private static final int MEASURES = 4;
 
     /// After this many rejections in a row, all candidates are linted at once.
@@ -58,14 +57,14 @@ public final class Tuning implements Planner {
     private List<Trial> fresh = List.of();
     private Optional<Fault> fault = Optional.empty();
 
-    /// What is tried, and what for.
+    /// The candidates and objectives of a tuning.
     ///
-    /// @param cells the settings, today's first; and the seeds with which all are run
-    /// @param goals what is to be reached
-    /// @param costs what shall be small then
-    /// @param confirming the seeds with which the best is compared with today's settings
-    /// @param thorough whether nothing is given up early
-    /// @param ofPrograms whether the system consists of programs
+    /// @param cells the candidates, the current settings first, and the seeds for all of them
+    /// @param goals the constraints to meet
+    /// @param costs the objectives to optimise
+    /// @param confirming the held-out seeds for comparing the winner with the current settings
+    /// @param thorough whether pruning is disabled
+    /// @param ofPrograms whether the system consists of real programs
     public record Plan(
             Sweep.Plan cells,
             List<Goal> goals,
@@ -89,14 +88,14 @@ public final class Tuning implements Planner {
             costs = List.copyOf(costs);
         }
 
-        /// All numbers that settings are judged by, those of the goals first.
+        /// All statistics by which candidates are compared, those of the goals first.
         public List<Figure> figures() {
             return Stream.concat(goals.stream().map(Goal::figure), costs.stream().map(Cost::figure))
                     .distinct()
                     .toList();
         }
 
-        /// The most runs that there may be.
+        /// The maximum number of runs.
         public long size() {
             return cells.size() + 2 * confirming.count();
         }
@@ -150,9 +149,9 @@ public final class Tuning implements Planner {
         return tasks(fresh, plan.confirming());
     }
 
-    /// Chooses among what is worth further runs.
+    /// Prunes candidates and selects the best of the others.
     ///
-    /// @return the best, if that is the next measure for the others
+    /// @return the best candidate if it should now run with all seeds; otherwise empty
     private List<Trial> best() {
         if (!plan.thorough()) {
             giveUp();
@@ -194,7 +193,7 @@ public final class Tuning implements Planner {
                 those.stream().flatMap(trial -> plan.cells().tasks(trial.cell(), seeds)).iterator();
     }
 
-    /// The runs with the first seeds that were not made yet.
+    /// The tasks that bring each candidate up to a number of runs.
     private Iterable<Task> tasks(List<Trial> those, int until) {
         return those.stream()
                 .flatMap(trial ->
@@ -210,7 +209,7 @@ public final class Tuning implements Planner {
         return trials.stream().filter(trial -> !trial.isGivenUp()).toList();
     }
 
-    /// Gives up what will not be chosen, whatever further seeds bring.
+    /// Prunes the candidates that further seeds are unlikely to make the winner.
     private void giveUp() {
         var finished = worth().stream().filter(trial -> trial.runs() == seeds.size()).toList();
         var rivals =
@@ -230,8 +229,8 @@ public final class Tuning implements Planner {
         }
     }
 
-    /// The seeds with which the best settings made mistakes come first: others make them as well,
-    /// as a rule, and are known to be no better then.
+    /// Orders first the seeds on which the benchmarks made mistakes. Other candidates usually make
+    /// the same mistakes, and so can be pruned sooner.
     private List<Long> hardestFirst(List<Rival> rivals) {
         var mistakes = new HashMap<Long, Double>();
         for (var rival : rivals) {
@@ -243,7 +242,8 @@ public final class Tuning implements Planner {
                 .toList();
     }
 
-    /// After the first runs, since all cells have the same seeds then.
+    /// The sensitivity analysis. Computed after the first stage, when all cells have the same
+    /// seeds.
     private Influences influence() {
         var tried = trials.stream().filter(trial -> trial.runs() > 0).toList();
         var values = tried.stream().map(trial -> trial.cell().values()).toList();
@@ -281,7 +281,7 @@ public final class Tuning implements Planner {
         return Optional.empty();
     }
 
-    /// Why a run of programs says nothing about its settings. Its counts are zero, which would
+    /// Why a run of programs is no evidence about its settings. Its counts are zero, which would
     /// otherwise look ideal.
     private Optional<String> defect(RunRecord record) {
         for (var check : List.of(CheckKind.SUPPORTED_FEATURES, CheckKind.STARTUP)) {
@@ -306,7 +306,7 @@ public final class Tuning implements Planner {
         return plan;
     }
 
-    /// All settings that were tried, today's first.
+    /// All candidates, the current settings first.
     List<Trial> trials() {
         return trials;
     }
@@ -323,19 +323,18 @@ public final class Tuning implements Planner {
         return choice;
     }
 
-    /// Which settings matter, by the first runs.
+    /// The sensitivity of the metrics to each setting, from the first stage.
     Influences influences() {
         return influences;
     }
 
-    /// Today's settings and the best with seeds that had no say in the choice; nothing if no others
-    /// are better.
+    /// The runs of the current and the best settings with the held-out seeds; empty if no candidate
+    /// was chosen over the current settings.
     List<Trial> fresh() {
         return fresh;
     }
 
-    /// What is wrong with the runs themselves, if anything is: one broke down, or went differently
-    /// a second time.
+    /// The first run that broke down or was nondeterministic, if any.
     public Optional<Fault> fault() {
         return fault;
     }

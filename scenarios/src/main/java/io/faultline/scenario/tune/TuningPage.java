@@ -16,12 +16,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// `tune.html`: the best settings beside today's, what all of them cost, and which settings matter.
+/// Renders `tune.html`, the HTML report of `faultline tune`: the best settings next to the current
+/// ones, the significance of the difference, the Pareto front of the trade-offs, and which settings
+/// matter.
 ///
-/// @param report what was found
-/// @param tuning what was tried
-/// @param proof how the best compare with today's; nothing if there are no better ones
-/// @param howFar how far it is, if it goes on
+/// @param report the results
+/// @param tuning the candidates and their runs
+/// @param proof the comparison of the best and the current settings; empty if there was none
+/// @param howFar a description of the progress, if tuning is still running
 record TuningPage(
         TuningReport report, Tuning tuning, Optional<Proof> proof, Optional<String> howFar) {
 
@@ -243,7 +245,7 @@ record TuningPage(
         return new Side(figure.name(), TuningReport.scale(figure));
     }
 
-    /// What settings are called in figures and tables: those that no others beat have numbers.
+    /// A candidate's label in charts and tables; candidates on the Pareto front are numbered.
     private String name(Trial trial) {
         return switch (report.role(trial)) {
             case TODAY -> "current";

@@ -26,11 +26,12 @@ import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// What a tuning has found: `tune.json`, a text, and `tuned.yaml` with the best settings.
-/// docs/reference/files.md describes them.
+/// The results of `faultline tune`: the verdict, the best settings and their comparison with the
+/// current ones. Rendered as terminal text, `tune.json`, `tune.html`, and `tuned.yaml`, the
+/// scenario with the best settings. `docs/reference/files.md` describes the files.
 public final class TuningReport {
 
-    /// Goes up when a reader of the file could break.
+    /// Incremented when a change to the JSON could break a reader.
     public static final int SCHEMA_VERSION = 1;
 
     static final List<String> COLUMNS = List.of("current", "best", "change", "95 % interval", "");
@@ -46,11 +47,11 @@ public final class TuningReport {
     private final Choice choice;
     private final Optional<Proof> proof;
 
-    /// @param tuning what was tried
-    /// @param written the scenario as it is written
+    /// @param tuning the candidates and their runs
+    /// @param written the source text of the scenario
     /// @param cells the cells without the thresholds that [MeasuredCells] adds
-    /// @param isComplete whether all runs were made
-    /// @param version the version of the product
+    /// @param isComplete whether all runs have finished
+    /// @param version the Faultline version
     public TuningReport(
             Tuning tuning, Source written, Sweep.Plan cells, boolean isComplete, String version) {
         this.tuning = tuning;
@@ -127,8 +128,8 @@ public final class TuningReport {
         return verdict().exitCode();
     }
 
-    /// The scenario with the best settings, if there are any that reach the goals: the file as it
-    /// is written with other values, or if that cannot be, one with nothing left to defaults.
+    /// The scenario with the best settings, if any meet the goals. The user's file is edited in
+    /// place if possible; otherwise the scenario is written with all defaults spelled out.
     public Optional<String> tuned() {
         return choice.chosen()
                 .map(best ->
@@ -147,14 +148,14 @@ public final class TuningReport {
         return Edit.of(written, changes(best), full).orElse(full);
     }
 
-    /// The values that are not as they are today.
+    /// The values that differ from the current settings.
     private Map<String, String> changes(Trial best) {
         var changes = new LinkedHashMap<>(best.cell().values());
         changes.entrySet().removeAll(tuning.today().cell().values().entrySet());
         return changes;
     }
 
-    /// Writes all files but the runs, which are there.
+    /// Writes all result files except the run log, which already exists.
     public void write(CampaignFolder folder) throws IOException {
         if (tuned().isPresent()) {
             write(folder, "tuned.yaml", tuned().get());
@@ -163,9 +164,9 @@ public final class TuningReport {
         write(folder, folder.results().getFileName().toString(), json());
     }
 
-    /// `tune.html`.
+    /// Renders `tune.html`.
     ///
-    /// @param howFar how far it is, if it goes on
+    /// @param howFar a description of the progress, if tuning is still running
     public String page(Optional<String> howFar) {
         return new TuningPage(this, tuning, proof, howFar).html();
     }
@@ -192,7 +193,7 @@ public final class TuningReport {
         return verdict().name();
     }
 
-    /// What the verdict means here.
+    /// A sentence that explains the verdict.
     String sentence() {
         return switch (verdict()) {
             case BETTER ->
@@ -225,7 +226,7 @@ public final class TuningReport {
                 .toList();
     }
 
-    /// What lint has against the settings that were passed over, and against the best.
+    /// Lint's objections to rejected candidates, and the problems that remain in the best one.
     private Stream<String> lintNotes() {
         var rejected = rejected();
         var passedOver =
@@ -259,7 +260,7 @@ public final class TuningReport {
         return choice.chosen().orElseThrow().cell().words();
     }
 
-    /// Why the best of the first seeds may not be the best.
+    /// Why the held-out seeds did not confirm the best candidate.
     private String doubt(Proof proof) {
         long first = plan.cells().seeds().count();
         long further = plan.confirming().count();
@@ -299,7 +300,7 @@ public final class TuningReport {
                                 + " --confirm to use more seeds");
     }
 
-    /// The settings that come closest to a goal that none reach, and what is worse with them.
+    /// Describes the candidate that comes closest to an unmet goal, and its extra cost.
     private Optional<String> closest() {
         return plan.goals().stream()
                 .filter(goal -> candidates().noneMatch(goal::isReached))
@@ -324,7 +325,7 @@ public final class TuningReport {
         return tuning.trials().stream().filter(trial -> !trial.isDisqualified());
     }
 
-    /// What some settings have more of than today's, as far as they were run.
+    /// Describes the first cost in which a candidate is worse than the current settings so far.
     private String price(Trial trial) {
         return plan.costs().stream()
                 .filter(cost -> cost.of(trial).isPresent() && cost.of(tuning.today()).isPresent())
@@ -342,18 +343,18 @@ public final class TuningReport {
                 .orElse("");
     }
 
-    /// What was run.
+    /// Describes the seeds used for selection and for confirmation.
     String seeds() {
         return "%s, and %s to compare the best settings with the current ones"
                 .formatted(plan.cells().seeds(), plan.confirming());
     }
 
-    /// How many settings were run.
+    /// The number of candidates that were run.
     long tried() {
         return tuning.trials().stream().filter(trial -> trial.runs() > 0).count();
     }
 
-    /// How many of them were given up before they had all seeds.
+    /// The number of candidates that were run and then pruned.
     long givenUp() {
         return tuning.trials().stream()
                 .filter(trial -> trial.runs() > 0 && trial.isGivenUp())
@@ -407,7 +408,8 @@ public final class TuningReport {
         return String.join("\n", lines) + "\n";
     }
 
-    /// What settings are chosen by: the runs that fail, if any do, the goals and the costs.
+    /// The statistics that determine the choice: the failure rate if any run failed, the goals and
+    /// the costs.
     List<Figure> judged() {
         boolean isFailing =
                 tuning.trials().stream()
@@ -476,7 +478,7 @@ public final class TuningReport {
         };
     }
 
-    /// How a figure differs between today's settings and the best.
+    /// The table row that compares a statistic between the current and the best settings.
     List<String> row(Proof it, Contrast difference) {
         if (difference.pairs() == 0) {
             return List.of("–", "–", "", "", "nothing to compare");

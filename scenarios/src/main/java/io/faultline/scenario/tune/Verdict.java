@@ -1,21 +1,22 @@
 package io.faultline.scenario.tune;
 
-/// What came of a tuning.
+/// The overall result of `faultline tune`: whether it found settings that meet the goals and are
+/// significantly better than the current ones. Determines the exit code.
 enum Verdict {
-    /// The best settings reach the goals and are better than today's, not by chance.
+    /// The best settings meet the goals and are significantly better than the current ones.
     BETTER,
-    /// They reach the goals, but are better in one thing and worse in another.
+    /// The best settings meet the goals, but improve one metric and worsen another.
     MIXED,
-    /// Today's settings are the best.
+    /// The current settings are the best.
     TODAY,
-    /// Whether the best settings are better than today's, or reach the goals, may be chance.
+    /// The runs do not establish that the best settings are better, or that they meet the goals.
     UNSURE,
-    /// No settings reach the goals.
+    /// No settings meet the goals.
     UNREACHED,
-    /// Not all runs were made.
+    /// Not all runs have finished.
     INTERRUPTED;
 
-    /// The exit code: that of a threshold that was missed, of a run that proved nothing, or 0.
+    /// The exit code: 0 for success, 2 for an inconclusive result, and 4 for a missed threshold.
     int exitCode() {
         return switch (this) {
             case BETTER, TODAY -> 0;

@@ -1,3 +1,3 @@
-/// Finds the settings that reach a goal at the least cost, and how sure it is that they are better
-/// than today's.
+/// The `tune` campaign: finds the settings that meet given goals at the lowest cost, and tests
+/// whether they are significantly better than the current settings.
 package io.faultline.scenario.tune;

@@ -14,8 +14,9 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/// Serves pages to browsers on this machine. Pages from elsewhere, which a browser may show at the
-/// same time, get nothing from it: neither by its address nor by a name that leads here.
+/// A read-only HTTP server on the loopback interface that serves the live report of watch mode.
+/// Checks the `Host`, `Origin` and `Sec-Fetch-Site` headers, so that other web sites open in the
+/// browser cannot read the report through cross-origin requests or DNS rebinding.
 final class LocalServer implements AutoCloseable {
 
     private static final InetAddress HERE = InetAddress.getLoopbackAddress();
@@ -29,24 +30,24 @@ final class LocalServer implements AutoCloseable {
     private final HttpServer server;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
-    /// What is sent.
+    /// A response body.
     ///
-    /// @param type its media type
+    /// @param type the media type
     record Content(String type, byte[] bytes) {
         static Content html(String text) {
             return new Content("text/html; charset=utf-8", text.getBytes(StandardCharsets.UTF_8));
         }
     }
 
-    /// Makes what is asked for.
+    /// Produces the response for one path.
     @FunctionalInterface
     interface Maker {
-        /// @param query what follows the `?` of the address; empty if nothing does
+        /// @param query the URL's query string; empty if there is none
         Content make(String query) throws IOException, InterruptedException;
     }
 
-    /// @param port any that is free if it is 0
-    /// @param pages what there is, by its path
+    /// @param port the port, or 0 for any free port
+    /// @param pages the handlers, by path
     /// @throws java.net.BindException if the port is in use
     LocalServer(int port, Map<String, Maker> pages) throws IOException {
         server = HttpServer.create(new InetSocketAddress(HERE, port), 0);
@@ -55,7 +56,7 @@ final class LocalServer implements AutoCloseable {
         server.start();
     }
 
-    /// Where its first page is.
+    /// The URL of the root page.
     URI address() {
         var host = HERE.getHostAddress();
         return URI.create(
@@ -87,7 +88,7 @@ final class LocalServer implements AutoCloseable {
         }
     }
 
-    /// Whether it was asked by its own page, or by a reader who opens that.
+    /// Whether a request comes from this server's own page, or from the user opening its URL.
     private static boolean isFromHere(HttpExchange exchange) {
         var headers = exchange.getRequestHeaders();
         var host = Optional.ofNullable(headers.getFirst("Host")).orElse("");

@@ -22,15 +22,15 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 
-/// Runs what is watched anew whenever it was saved, and knows how it stands. A run that still goes
-/// on then is given up, however long it would take.
+/// Executes the runs of watch mode. Each time the scenario is saved, cancels the run in progress
+/// and starts a new one on a background thread. Publishes a [Status] that the browser long-polls.
 final class Reruns implements AutoCloseable {
 
-    /// How long a run that was given up may take to end. Classes of users may never do; the next
-    /// run begins beside them then.
+    /// How long to wait for a cancelled run to end. User code may never stop; the next run then
+    /// starts alongside it.
     private static final Duration PATIENCE = Duration.ofSeconds(3);
 
-    /// How long a page waits for a change, and for progress.
+    /// The long-poll timeouts: when idle, and while a run reports progress.
     private static final Duration LONG = Duration.ofSeconds(25);
 
     private static final Duration SHORT = Duration.ofMillis(500);
@@ -48,9 +48,9 @@ final class Reruns implements AutoCloseable {
     private Thread newest = Thread.ofPlatform().unstarted(() -> {});
     private Optional<Attempt> running = Optional.empty();
 
-    /// @param folder where the page of the last run is written
-    /// @param version the version of the product
-    /// @param said takes a line about each run
+    /// @param folder the directory for the report of the latest run
+    /// @param version the Faultline version
+    /// @param said receives a line about each run
     Reruns(Subject subject, Saves saves, Path folder, String version, Consumer<String> said) {
         this.subject = subject;
         this.saves = saves;
@@ -59,7 +59,7 @@ final class Reruns implements AutoCloseable {
         this.said = said;
     }
 
-    /// Begins a run of what is saved now, in place of the one that goes on.
+    /// Starts a run of the saved scenario, cancelling the run in progress.
     synchronized void begin() {
         giveUp();
         var before = newest;
@@ -79,7 +79,7 @@ final class Reruns implements AutoCloseable {
         running = Optional.empty();
     }
 
-    /// Gives up the run that goes on.
+    /// Cancels the run in progress.
     @Override
     public void close() {
         Thread last;
@@ -105,7 +105,7 @@ final class Reruns implements AutoCloseable {
         return Thread.currentThread() == newest;
     }
 
-    /// Changes the status, unless something newer runs.
+    /// Updates the status, or throws [CancellationException] if a newer run has started.
     private void change(Step step) {
         synchronized (this) {
             if (!isNewest()) {
@@ -130,7 +130,7 @@ final class Reruns implements AutoCloseable {
             var written = subject.reading().apply(source);
             finish(written, subject.scenario(written), start);
         } catch (CancellationException _) {
-            // Something newer runs.
+            // A newer run has replaced this one.
         } catch (ScenarioException e) {
             fail(e.isMissing() ? "Scenario not found" : "The scenario is invalid", e.problems());
         } catch (RuntimeException | Error e) {
@@ -196,17 +196,17 @@ final class Reruns implements AutoCloseable {
             });
             problems.forEach(problem -> said.accept(problem.withExcerpt()));
         } catch (CancellationException _) {
-            // Something newer runs.
+            // A newer run has replaced this one.
         }
     }
 
-    /// How it stands.
+    /// The current status, with the progress of the active run.
     synchronized Status status() {
         return running.map(attempt -> status.with(attempt.progress())).orElse(status);
     }
 
-    /// How it stands after a change, for which it waits a while; less while something runs, so that
-    /// people see it get on.
+    /// Waits for a status newer than `change`, or for a timeout. The timeout is short during a run,
+    /// so that the page shows progress.
     synchronized Status after(long change) throws InterruptedException {
         long end = System.nanoTime() + (running.isPresent() ? SHORT : LONG).toNanos();
         long left = end - System.nanoTime();
@@ -217,7 +217,7 @@ final class Reruns implements AutoCloseable {
         return status();
     }
 
-    /// A run that may be given up.
+    /// A cancellable run.
     private static final class Attempt implements Run.Watcher {
         private final long end;
         private final long start;
@@ -240,7 +240,7 @@ final class Reruns implements AutoCloseable {
             }
         }
 
-        /// What was given up is not judged.
+        /// Skips the checks of a cancelled run.
         @Override
         public void judges() {
             synchronized (this) {
@@ -259,7 +259,7 @@ final class Reruns implements AutoCloseable {
             try {
                 simulation.ifPresent(Running::interrupt);
             } catch (UncheckedIOException _) {
-                // The JVM of its programs has ended, as with Ctrl-C, which all of them get.
+                // The worker JVM has already exited, as after Ctrl-C, which reaches all processes.
             }
         }
 

@@ -9,16 +9,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Notices that files were saved, in whatever way an editor does that: into the file itself, which
-/// is empty or half written for a moment, or by another file that takes its place, so that there is
-/// none for a moment. It looks at them again and again, which also works where systems do not tell
-/// of changes, as on network drives and in containers.
+/// Detects that a watched file has been saved, by polling its size, modification time and inode. A
+/// change counts only once it is stable over several polls, because an editor may briefly leave the
+/// file empty, half written or missing. Polling also works where change notifications do not, as on
+/// network drives and in containers.
 final class Saves {
 
-    /// How often files look the same before they count as saved.
+    /// The number of consecutive identical polls after which a change counts as a save.
     private static final int AT_REST = 2;
 
-    /// The same for files that are gone or empty, which is rarely meant.
+    /// The same number if a file is missing or empty, which is rarely intended.
     private static final int GONE = 10;
 
     private final Path file;
@@ -26,10 +26,10 @@ final class Saves {
     private Map<Path, Stamp> seen = Map.of();
     private int times;
 
-    /// What changes when a file is saved.
+    /// The file attributes that a save changes.
     ///
-    /// @param size -1 if there is none
-    /// @param identity that of the file, where the system has one
+    /// @param size -1 if the file does not exist
+    /// @param identity the file key (inode), if the file system has one
     private record Stamp(long size, FileTime time, String identity, boolean isReadable) {
 
         static Stamp of(Path file) {
@@ -46,7 +46,7 @@ final class Saves {
         }
     }
 
-    /// @param file the one that is watched whatever others are; it counts as read
+    /// @param file the main file, which is always watched; its current state is the baseline
     Saves(Path file) {
         this.file = file;
         this.known = stamps(List.of());
@@ -59,16 +59,16 @@ final class Saves {
         return stamps;
     }
 
-    /// Watches other files beside the one, in place of those until now. They count as read.
+    /// Replaces the set of additional files to watch; their current state is the baseline.
     synchronized void beside(List<Path> others) {
         var stamps = stamps(others);
         stamps.put(file, known.get(file)); // It may have been saved since.
         known = stamps;
     }
 
-    /// Looks at the files once.
+    /// Polls the files once.
     ///
-    /// @return whether one was saved since the last time that this was said, or is gone
+    /// @return whether a file was saved or deleted since this method last returned true
     synchronized boolean look() {
         var now = stamps(known.keySet());
         if (now.equals(known)) {

@@ -4,14 +4,15 @@ import io.faultline.scenario.format.Problem;
 
 import java.util.List;
 
-/// How it stands with a scenario that is watched.
+/// The state of watch mode as shown in the browser: whether the scenario is being read, is running,
+/// has finished or is invalid.
 ///
-/// @param change goes up with every change
-/// @param runs how many runs have had a page so far, of which the last is shown
-/// @param tone `held`, `violated`, `inconclusive`, or `neutral` while it runs
-/// @param headline what goes on, or what came of it
-/// @param details how far it is, or how long it took
-/// @param problems what is wrong with the scenario
+/// @param change a version number that increases with every update
+/// @param runs the number of runs that have produced a report; the latest is shown
+/// @param tone `held`, `violated`, `inconclusive`, or `neutral` during a run
+/// @param headline the current activity, or the result
+/// @param details the progress, or the time taken
+/// @param problems the errors in the scenario
 record Status(
         long change,
         long runs,
@@ -20,17 +21,17 @@ record Status(
         String details,
         List<Problem> problems) {
 
-    /// The next one.
+    /// The next status.
     Status then(String tone, String headline, String details, List<Problem> problems) {
         return new Status(change + 1, runs, tone, headline, details, problems);
     }
 
-    /// The next one, of a run that has a page.
+    /// The next status, after a run that has produced a report.
     Status withPage(String tone, String headline, String details, List<Problem> problems) {
         return new Status(change + 1, runs + 1, tone, headline, details, problems);
     }
 
-    /// The same, further on.
+    /// The same status with updated progress.
     Status with(String progress) {
         return new Status(change, runs, tone, headline, progress, problems);
     }

@@ -19,13 +19,13 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// What is watched.
+/// The scenario file that watch mode reruns on every save, with the functions to read and parse it.
 ///
-/// @param file the file with the scenario
-/// @param source what is saved there now
-/// @param reading makes a scenario of that
-/// @param seed the seed, if it is not the scenario's own
-/// @param replay the command that repeats a run
+/// @param file the scenario file
+/// @param source reads the file's current text
+/// @param reading parses that text
+/// @param seed overrides the scenario's seed, if present
+/// @param replay gives the command that reproduces a run
 public record Subject(
         Path file,
         Supplier<Source> source,
@@ -39,10 +39,10 @@ public record Subject(
         return seed.map(written.scenario()::withSeed).orElseGet(written::scenario).drawn();
     }
 
-    /// The files that a scenario names: measurements, settings, and the sources of programs, with
-    /// all that lie beside those.
+    /// The other files to watch: those that a scenario names, such as measurements, settings and
+    /// program sources, plus the Java files next to such sources.
     ///
-    /// @return nothing if the scenario cannot be read that far
+    /// @return empty if the scenario is not a valid YAML mapping
     static Optional<List<Path>> named(Source source) {
         var folder = source.folder().orElse(Path.of(""));
         return YamlReader.read(source.name(), source.text(), new Problems())

@@ -7,13 +7,13 @@ import io.faultline.scenario.format.Problem;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/// The page that stays open while a scenario is watched: how it stands, above the page of the last
-/// run.
+/// Renders the live browser page of watch mode: a header with the current [Status] and any scenario
+/// errors, above a frame with the report of the latest run.
 ///
-/// @param status how it stands
+/// @param status the status to show
 record WatchPage(Status status) {
 
-    /// The page itself. Without its script it loads itself again.
+    /// The full page. Without JavaScript, it reloads itself periodically.
     String html() {
         return Html.served("watch", status.headline() + " – Faultline", this::fill);
     }
@@ -31,7 +31,7 @@ record WatchPage(Status status) {
         html.raw("></iframe>\n");
     }
 
-    /// Each with its place, the line that it is in, and a mark below the very place.
+    /// Renders each problem with its position, its source line and a marker under the column.
     private static String problems(List<Problem> problems) {
         var html = Html.part();
         for (var problem : problems) {
@@ -46,7 +46,7 @@ record WatchPage(Status status) {
         return html.toString();
     }
 
-    /// What changes on the page, for its script.
+    /// The status as JSON, with which the page's script updates the header.
     byte[] json() {
         return new JsonObject()
                 .with("change", status.change())

@@ -11,8 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Runs a scenario whenever it is saved, and serves a page that shows the last run and what is
-/// wrong with the scenario.
+/// A session of watch mode: reruns a scenario whenever its file is saved, and serves a live page
+/// with the latest report and any scenario errors on a local HTTP port. Connects [Saves], [Reruns]
+/// and [LocalServer].
 public final class Watching implements AutoCloseable {
 
     private static final String RUN = "report.html";
@@ -22,11 +23,11 @@ public final class Watching implements AutoCloseable {
     private final Reruns reruns;
     private final LocalServer server;
 
-    /// Begins with a first run.
+    /// Starts the server and a first run.
     ///
-    /// @param port of the page; any that is free if it is 0
-    /// @param version the version of the product
-    /// @param said takes a line about each run
+    /// @param port the HTTP port, or 0 for any free port
+    /// @param version the Faultline version
+    /// @param said receives a line about each run
     /// @throws java.net.BindException if the port is in use
     public Watching(Subject subject, int port, String version, Consumer<String> said)
             throws IOException {
@@ -48,7 +49,7 @@ public final class Watching implements AutoCloseable {
         return Content.html(new WatchPage(reruns.status()).html());
     }
 
-    /// @param query `after=` and the last change that is known
+    /// @param query `after=` followed by the last status version that the browser has seen
     private Content now(String query) throws InterruptedException {
         var change =
                 Optional.of(query.replaceFirst("^after=", ""))
@@ -65,12 +66,12 @@ public final class Watching implements AutoCloseable {
                 : Content.html(Html.page("No run yet", Optional.empty(), _ -> {}));
     }
 
-    /// Where the page is.
+    /// The URL of the live page.
     public URI address() {
         return server.address();
     }
 
-    /// Looks once whether something was saved, and runs it then.
+    /// Polls the files once, and starts a new run if one was saved.
     public void look() {
         if (saves.look()) {
             reruns.begin();
@@ -85,7 +86,7 @@ public final class Watching implements AutoCloseable {
             Files.deleteIfExists(folder.resolve(RUN));
             Files.delete(folder);
         } catch (IOException _) {
-            // A run that does not end may still write there. The system deletes what is temporary.
+            // A run that has not stopped may still write there. The OS cleans up temporary files.
         }
     }
 }

@@ -1,2 +1,2 @@
-/// Runs a scenario again whenever it is saved, and shows it in the browser of this machine.
+/// Watch mode: reruns a scenario whenever it is saved, and shows the result in a local browser.
 package io.faultline.scenario.watch;

@@ -1,6 +1,6 @@
 package io.faultline.scenario.worker;
 
-/// A job was interrupted but did not stop, so its JVM was killed.
+/// Thrown when a job did not stop in time after an interrupt, so its worker JVM was killed.
 public final class AbandonedJobException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

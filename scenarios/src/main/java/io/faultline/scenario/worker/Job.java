@@ -2,14 +2,15 @@ package io.faultline.scenario.worker;
 
 import java.util.function.Consumer;
 
-/// Something that can be done in another JVM: a record, whose components are what it takes.
+/// A unit of work, such as a simulation run, that a [WorkerPool] executes in a separate JVM.
+/// Implemented by a record whose components are the arguments, and serialised to the worker.
 ///
-/// @param <T> what comes of it; a record, a number, a text, or a list of these
+/// @param <T> the result type: a record, a number, a string, or a list of these
 public interface Job<T> {
 
-    /// Does it.
+    /// Executes the job in the worker JVM.
     ///
-    /// @param watcher is told of the simulation that the job is about, when that begins
+    /// @param watcher receives a handle to the job's simulation when that starts
     T run(Consumer<Running> watcher);
 
     /// Whether the JVM that has just done this job should be replaced. Called in that JVM.

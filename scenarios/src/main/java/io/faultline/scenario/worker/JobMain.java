@@ -8,8 +8,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.SynchronousQueue;
 
-/// The program of a [WorkerJvm]: it reads jobs from its standard input, and writes what comes of
-/// them to its standard output.
+/// The main class of a worker JVM (see [WorkerJvm]). Reads serialised jobs and interrupts from
+/// standard input, executes one job at a time, and writes progress and results to standard output.
 final class JobMain {
 
     private static final Duration PERIOD = Duration.ofMillis(200);
@@ -21,17 +21,17 @@ final class JobMain {
     /// Applies to the whole job, which may repeat its simulation.
     private volatile boolean isInterrupted;
 
-    /// What the other side may say during a job.
+    /// The message with which the parent JVM interrupts the current job.
     enum Interrupt {
         NOW
     }
 
-    /// Said before what has come of a job, which may take long to send.
+    /// The message that announces the end of a job, before a result that may be slow to send.
     enum Finished {
         NOW
     }
 
-    /// What has come of a job: a value, or what was thrown.
+    /// The result of a job: a value or an exception.
     ///
     /// @param isLast whether the JVM should get no more jobs
     record Done(Object what, boolean isThrown, boolean isLast) {
@@ -55,7 +55,7 @@ final class JobMain {
                 System.err); // Whatever else is printed here must not get between the answers.
         var answers = Wire.to(new BufferedOutputStream(out));
         answers.flush();
-        // Ctrl-C and timeout(1) signal a whole process group. The other side interrupts the job,
+        // Ctrl-C and timeout(1) signal a whole process group. The parent JVM interrupts the job,
         // and ends this JVM by closing its input.
         Signals.handle("INT", () -> {});
         Signals.handle("TERM", () -> {});
@@ -67,8 +67,8 @@ final class JobMain {
         }
     }
 
-    /// Starts a thread of the operating system. Where the JDK is in virtual time, builders make
-    /// others, which must not meet programs at a monitor.
+    /// Starts a real OS thread. Where the JDK runs in virtual time, thread builders create a
+    /// different kind of thread, which must not contend with programs for a monitor.
     private static void start(String name, Runnable task) {
         var thread = new Thread(task, name);
         thread.setDaemon(true);
@@ -97,7 +97,7 @@ final class JobMain {
         sayHowFar();
     }
 
-    /// Takes what the other side says, and ends with it.
+    /// Reads the parent JVM's messages, and exits when the parent closes the stream.
     private void listen() {
         try (var in = Wire.from(new BufferedInputStream(System.in))) {
             while (true) {
@@ -124,7 +124,7 @@ final class JobMain {
                 sayHowFar();
             }
         } catch (InterruptedException e) {
-            // Nothing interrupts it but the end.
+            // Only JVM shutdown interrupts this thread.
         }
     }
 

@@ -3,16 +3,17 @@ package io.faultline.scenario.worker;
 import io.faultline.kernel.Progress;
 import io.faultline.kernel.Simulation;
 
-/// A simulation while it runs, as others see it from their threads, or from another JVM.
+/// A handle through which other threads observe the progress of a running simulation and interrupt
+/// it. The simulation may be in this JVM or in a worker JVM.
 public interface Running {
 
-    /// How far it has got.
+    /// The simulation's current progress.
     Progress progress();
 
-    /// Has it end after the event that is running, for good.
+    /// Stops the simulation permanently after the current event.
     void interrupt();
 
-    /// One of this JVM.
+    /// A handle to a simulation in this JVM.
     static Running of(Simulation simulation) {
         return new Running() {
             @Override

@@ -4,21 +4,21 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.Map;
 
-/// What happens if this program gets a signal.
+/// Installs handlers for OS signals, such as SIGINT and SIGTERM, in Faultline's own process.
 ///
-/// By reflection, because the compiler cannot be kept from warning of `sun.misc.Signal`, of which
-/// nothing in `java.base` that may be used takes the place.
+/// Calls `sun.misc.Signal` by reflection, because the compiler's warning about that class cannot be
+/// suppressed and `java.base` has no public replacement.
 public final class Signals {
 
-    /// What a shell adds to the number of a signal for an exit code.
+    /// A shell's exit code for a signal is this plus the signal's number.
     private static final int SIGNALLED = 128;
 
     private Signals() {}
 
-    /// Has the next signal end the program at once: a second Ctrl-C means not to wait for what the
-    /// first one began.
+    /// Makes the next SIGINT or SIGTERM halt the JVM at once: a second Ctrl-C means not to wait for
+    /// the shutdown that the first one began.
     ///
-    /// @param last what is done before
+    /// @param last runs just before the JVM halts
     public static void haltNext(Runnable last) {
         Map.of("INT", 2, "TERM", 15)
                 .forEach((name, number) ->
@@ -30,7 +30,8 @@ public final class Signals {
                                 }));
     }
 
-    /// From now on. Where signals are left to another program, as with `-Xrs`, nothing changes.
+    /// Replaces the handler of a signal. Does nothing if the JVM does not handle it, as with
+    /// `-Xrs`.
     ///
     /// @param name the name of a signal, such as `TERM`
     public static void handle(String name, Runnable action) {

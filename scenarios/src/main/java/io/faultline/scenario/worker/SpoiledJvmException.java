@@ -1,7 +1,7 @@
 package io.faultline.scenario.worker;
 
-/// Thrown by a job that cannot finish because of what earlier jobs have left in its JVM. The
-/// [WorkerPool] repeats the job in another one.
+/// Thrown by a job that cannot finish because of state that earlier jobs left in its worker JVM.
+/// The [WorkerPool] retries the job in another JVM.
 public final class SpoiledJvmException extends RuntimeException {
 
     private static final long serialVersionUID = 1;

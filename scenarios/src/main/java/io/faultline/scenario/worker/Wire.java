@@ -25,23 +25,24 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Optional;
 
-/// Sends values from one JVM to another: what Java can serialise, and also records, optional
-/// values, traces and broken runs, which are not made for it.
+/// The object streams between Faultline and its worker JVMs. Extends Java serialisation with
+/// proxies for values that cannot be sent directly: records, `Optional`, traces and simulation
+/// exceptions.
 final class Wire {
 
     private Wire() {}
 
-    /// Writes values for another JVM.
+    /// Opens a stream that writes values for another JVM.
     static Out to(OutputStream stream) throws IOException {
         return new Out(stream);
     }
 
-    /// Reads what another JVM writes.
+    /// Opens a stream that reads values from another JVM.
     static In from(InputStream stream) throws IOException {
         return new In(stream);
     }
 
-    /// Writes values.
+    /// Replaces values by their serialisation proxies while writing.
     static final class Out extends ObjectOutputStream {
 
         Out(OutputStream to) throws IOException {
@@ -49,7 +50,7 @@ final class Wire {
             enableReplaceObject(true);
         }
 
-        /// Writes a value so that the other side gets it now.
+        /// Writes a value and flushes it.
         synchronized void send(Object value) throws IOException {
             writeObject(value);
             reset(); // what was sent need not be kept
@@ -69,7 +70,7 @@ final class Wire {
         }
     }
 
-    /// Reads what [Out] has written.
+    /// Resolves the proxies that [Out] has written.
     static final class In extends ObjectInputStream {
 
         In(InputStream from) throws IOException {
@@ -83,7 +84,7 @@ final class Wire {
         }
     }
 
-    /// What is sent in the place of a value.
+    /// A serialisation proxy.
     private sealed interface Sent extends Serializable {
         Object received();
     }
@@ -95,9 +96,9 @@ final class Wire {
         }
     }
 
-    /// A record.
+    /// The proxy of a record.
     ///
-    /// @param type the name of its class
+    /// @param type the name of the record's class
     private record Parts(String type, Object[] values) implements Sent {
 
         private static final ClassValue<Shape> SHAPES =
@@ -211,8 +212,8 @@ final class Wire {
         }
     }
 
-    /// A run that broke down, and by what. The classes of what was thrown may be known to the other
-    /// JVM alone.
+    /// The proxy of a [SimulationException]. The class of its cause may be loadable only in the
+    /// sending JVM.
     private record Breakdown(long time, String event, long seed, String message, Throwable cause)
             implements Sent {
 
@@ -232,7 +233,8 @@ final class Wire {
         }
     }
 
-    /// What is sent for an exception: itself, if the other JVM treats its kind specially.
+    /// Converts an exception for sending. Keeps the types that the receiver handles specially, and
+    /// wraps all others.
     static RuntimeException sendable(Throwable thrown) {
         return switch (thrown) {
             case UnsupportedInSimulation refusal -> refusal;
@@ -248,7 +250,7 @@ final class Wire {
         };
     }
 
-    /// What was thrown in another JVM, as far as it can be said here.
+    /// A stand-in for an exception from another JVM, with its text and stack trace.
     static final class Thrown extends RuntimeException {
         private static final long serialVersionUID = 1;
 

@@ -20,19 +20,21 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/// A JVM that does one job after the other. It ends with this one.
+/// The parent's handle to one worker JVM: a child process that runs [JobMain] and executes jobs one
+/// at a time. Sends jobs and receives progress and results over the child's standard streams. The
+/// child exits when the parent does.
 final class WorkerJvm implements AutoCloseable {
 
-    /// So many of the last lines that it complained of are quoted if it ends before its time.
+    /// The number of standard error lines to quote if the worker exits unexpectedly.
     private static final int QUOTED = 20;
 
-    /// How long it takes at most to end, in seconds.
+    /// How long to wait for a failed worker to exit, in seconds.
     private static final int ENDS_WITHIN = 2;
 
-    /// The exit code of a process that got the signal `KILL`.
+    /// The exit code of a process killed by SIGKILL.
     private static final int KILLED = 137;
 
-    /// What the exit code of a process is above if a signal has ended it.
+    /// An exit code above this means that a signal ended the process.
     private static final int SIGNALLED = 128;
 
     /// How long a job has to stop after an interrupt, in seconds. A simulation stops between
@@ -46,9 +48,9 @@ final class WorkerJvm implements AutoCloseable {
     private final Thread listener;
     private boolean isNew = true;
 
-    /// Starts one.
+    /// Starts a worker JVM.
     ///
-    /// @param options for the JVM, beside the class path of this one
+    /// @param options JVM options, in addition to this JVM's class path
     WorkerJvm(List<String> options) throws IOException {
         var command = new ArrayList<String>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -65,7 +67,7 @@ final class WorkerJvm implements AutoCloseable {
         }
     }
 
-    /// Where the classes of this program are, however it was started.
+    /// Faultline's own class path, however Faultline was started.
     private static String classPath() {
         var known = System.getProperty("java.class.path");
         try {
@@ -95,13 +97,13 @@ final class WorkerJvm implements AutoCloseable {
                 }
             }
         } catch (IOException e) {
-            // It has ended.
+            // The worker has exited.
         }
     }
 
-    /// Has a job done, and waits for what comes of it.
+    /// Sends a job to the worker and waits for the result.
     ///
-    /// @throws LostJvmException if the JVM ends first
+    /// @throws LostJvmException if the worker exits first
     Done run(Job<?> job, Consumer<Running> watcher) {
         isNew = false;
         Remote running = null;
@@ -134,19 +136,19 @@ final class WorkerJvm implements AutoCloseable {
         }
     }
 
-    /// Whether it has done no job yet.
+    /// Whether the worker has not run any job yet.
     boolean isNew() {
         return isNew;
     }
 
-    /// Whether it could do another job.
+    /// Whether the worker process is still running.
     boolean isAlive() {
         return process.isAlive();
     }
 
     private LostJvmException lost(IOException cause) {
         try {
-            // It is about to end, or else it does not keep to the protocol.
+            // The worker is either about to exit, or has violated the protocol.
             boolean hasEnded = process.waitFor(ENDS_WITHIN, TimeUnit.SECONDS);
             process.destroyForcibly();
             int code = process.waitFor();
@@ -192,7 +194,8 @@ final class WorkerJvm implements AutoCloseable {
             return progress;
         }
 
-        /// A JVM that spends all its time collecting garbage, or in one long call, is killed.
+        /// Interrupts the job, and kills the worker if it does not stop in time, as when it is
+        /// thrashing in garbage collection or stuck in one long call.
         @Override
         public void interrupt() {
             if (isFinished) {
@@ -208,7 +211,7 @@ final class WorkerJvm implements AutoCloseable {
             try {
                 jobs.send(JobMain.Interrupt.NOW);
             } catch (IOException e) {
-                // It has ended, and so has the simulation.
+                // The worker has exited, and so has the simulation.
             }
         }
     }

@@ -9,31 +9,32 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/// JVMs that do jobs, one at a time each. They stay, since those that have done some are much
-/// faster.
+/// A pool of worker JVMs (child processes), each executing one [Job] at a time. Workers are started
+/// on demand and reused, because a warmed-up JVM is much faster. A job is retried if its worker is
+/// killed, or if it fails because of what earlier jobs left in the worker.
 public final class WorkerPool {
 
-    /// How often a job is started whose JVM is killed each time.
+    /// The maximum number of attempts for a job whose worker is killed each time.
     private static final int ATTEMPTS = 3;
 
     private final Supplier<List<String>> options;
     private final Deque<WorkerJvm> idle = new ArrayDeque<>();
 
-    /// @param options for each of them, beside the class path of this one; asked for at each start
+    /// @param options supplies the JVM options, in addition to this JVM's class path, at each start
+    ///   of a worker
     public WorkerPool(Supplier<List<String>> options) {
         this.options = options;
     }
 
-    /// Has a job done in one of them that has nothing to do, or in a new one, and waits for what
-    /// comes of it. May be called by several threads at once.
+    /// Runs a job in an idle or new worker and waits for the result. Thread-safe.
     ///
-    /// @param watcher is told of the simulation that the job is about, when that begins
-    /// @param isOver whether nothing of the job goes on in the JVM, as far as what came of it
-    ///   tells; else that is given up
-    /// @param isShort whether the job had too little memory. What earlier jobs have left there can
-    ///   be the cause, so it is done again in a JVM that has done none
-    /// @throws LostJvmException if the JVM ends before the job does. If a signal has killed it, the
-    ///   job is first repeated in another one
+    /// @param watcher receives a handle to the job's simulation when that starts
+    /// @param isOver whether the result shows that nothing of the job still runs in the worker;
+    ///   otherwise the worker is discarded
+    /// @param isShort whether the job ran out of memory. Leftovers of earlier jobs can be the
+    ///   cause, so the job is retried until it has run in a fresh worker
+    /// @throws LostJvmException if the worker exits before the job ends. If a signal killed the
+    ///   worker, the job is first retried in another one
     /// @throws AbandonedJobException if the job was interrupted and did not stop
     public <T> T run(
             Job<T> job, Consumer<Running> watcher, Predicate<T> isOver, Predicate<T> isShort) {
@@ -68,9 +69,9 @@ public final class WorkerPool {
         }
     }
 
-    /// Runs a job in a dedicated JVM, and does not repeat it if that JVM is killed.
+    /// Runs a job in a dedicated JVM, without a retry if that JVM is killed.
     ///
-    /// @param options for the JVM, beside the class path of this one
+    /// @param options JVM options, in addition to this JVM's class path
     public static <T> T runOnce(List<String> options, Job<T> job, Consumer<Running> watcher) {
         try (var jvm = new WorkerPool(() -> options).take()) {
             return jvm.run(job, watcher).value();

@@ -11,16 +11,17 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 
-/// What a machine showed at some time, and whether it really failed soon after.
+/// A labelled training example for the XGBoost failure predictor: one telemetry sample of a
+/// simulated machine, and whether that machine actually failed soon afterwards.
 record Example(Telemetry telemetry, boolean fails) {
 
     static final int FEATURES = 6;
 
     private static final float NANOS_PER_MILLISECOND = 1e6f;
 
-    /// All examples of a run.
+    /// Extracts all examples from the trace of a run.
     ///
-    /// @param horizon how long after it a failure counts
+    /// @param horizon how soon after a sample a failure must occur to label the sample positive
     static List<Example> of(Trace trace, Duration horizon) {
         var examples = new ArrayList<Example>();
         var failures = new HashMap<NodeId, Long>(); // never iterated
@@ -39,7 +40,7 @@ record Example(Telemetry telemetry, boolean fails) {
         return examples;
     }
 
-    /// The telemetry as a model sees it: times in milliseconds.
+    /// The feature vector of a telemetry sample, with durations in milliseconds.
     static float[] features(Telemetry telemetry) {
         return new float[] {
             milliseconds(telemetry.disk()),

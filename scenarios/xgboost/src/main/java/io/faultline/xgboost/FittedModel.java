@@ -12,8 +12,8 @@ import ml.dmlc.xgboost4j.java.XGBoostError;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// Foresees failures by gradient boosted trees that [Training] has fitted to the telemetry of other
-/// runs.
+/// A custom failure predictor that scores a simulated machine's telemetry with an XGBoost model
+/// (gradient-boosted trees). [Training] fits the model to the telemetry of other runs.
 public record FittedModel(@Setting("the model file written by Training") String file)
         implements OwnPredictor {
 
@@ -26,7 +26,7 @@ public record FittedModel(@Setting("the model file written by Training") String 
         }
     }
 
-    /// Each run has a model of its own, since runs may be in several threads.
+    /// Loads a separate model for each run, since runs may execute in parallel.
     @Override
     public Judge begin() {
         try {

@@ -2,7 +2,8 @@ package io.faultline.xgboost;
 
 import io.faultline.model.prediction.OwnPredictor;
 
-/// Foresees nothing, so that all failures strike that a model is to learn from.
+/// A failure predictor that always reports zero risk. [Training] uses it to generate data in which
+/// no failure is prevented by a prediction.
 public record Onlooker() implements OwnPredictor {
 
     @Override

@@ -18,11 +18,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
 
-/// Fits a model to simulated runs of a scenario, in which it is known which machines really failed,
-/// and writes it to a file for a [FittedModel].
+/// A command-line tool that trains the XGBoost failure predictor. Simulates a scenario with many
+/// seeds, labels the telemetry with the failures that followed, and writes the model file for a
+/// [FittedModel].
 ///
-/// The same scenario and seeds give the same file: one thread does it all, and nothing is left to
-/// chance.
+/// Training is single-threaded and deterministic: the same scenario and seeds give the same file.
 public final class Training {
 
     private static final int ROUNDS = 50;
@@ -38,7 +38,7 @@ public final class Training {
 
     private Training() {}
 
-    /// @param arguments the scenario, how many seeds, and the file for the model
+    /// @param arguments the scenario file, the number of seeds, and the output file for the model
     public static void main(String... arguments) throws IOException, XGBoostError {
         if (arguments.length != 3 || !arguments[1].matches("[1-9][0-9]{0,5}")) {
             System.err.println("usage: Training SCENARIO.yaml SEEDS MODEL.json");
@@ -63,7 +63,7 @@ public final class Training {
         }
     }
 
-    /// A scenario in which nothing is foreseen.
+    /// Parses a scenario, replacing its predictor by one that predicts no failures.
     static Scenario scenario(Path file) {
         return new ScenarioParser(Judge.VOCABULARY)
                 .parse(
@@ -83,7 +83,7 @@ public final class Training {
                 .toList();
     }
 
-    /// @throws IllegalArgumentException if there is nothing to learn
+    /// @throws IllegalArgumentException if all examples have the same label
     static Booster fit(List<Example> examples) throws XGBoostError {
         if (examples.stream().map(Example::fails).distinct().count() < 2) {
             throw new IllegalArgumentException(

@@ -8,7 +8,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
-/// Something that an event waits for together with others, until any or all of them are there.
+/// One alternative in a composite wait, like a case of Go's `select`: a simulation event can block
+/// until any or all of several conditions occur, such as a store item, a signal or a timeout.
 ///
 /// ```java
 /// var order = orders.taking();
@@ -18,35 +19,36 @@ import java.util.stream.Collectors;
 /// }
 /// ```
 ///
-/// What is waited for in vain is left where it is: nothing is taken out of a store, no place of a
-/// resource is occupied, no signal is used up. One of these can be waited for again and again, but
-/// only by one event at a time.
+/// An alternative that does not complete has no effect: no item is taken from a store, no resource
+/// is acquired, and no signal is consumed. An instance can be reused, but by only one event at a
+/// time.
 ///
-/// @param <T> what comes
+/// @param <T> the type of the result
 public abstract sealed class Awaited<T> permits AwaitedInLine, Delay {
 
     private boolean here;
     private T value;
 
-    /// Waits until the first of several is there, and takes that one only. If more than one is
-    /// there already, the first in the list counts.
+    /// Waits until one alternative completes, and takes only that one. If several are ready at the
+    /// call, the first in the list wins.
     ///
-    /// @return the one that came
+    /// @return the alternative that completed
     public static Awaited<?> any(Awaited<?>... some) {
         await(some, 1, Place.FOREVER, " or ");
         return Arrays.stream(some).filter(Awaited::isHere).findFirst().orElseThrow();
     }
 
-    /// Waits until all are there. Each is taken as it comes, and kept while the others are missing.
+    /// Waits until all alternatives have completed. Each is taken as soon as it is ready, and held
+    /// while the others are pending.
     public static void all(Awaited<?>... some) {
         all(Place.FOREVER, some);
     }
 
-    /// Waits until all are there, but not for longer than a time. What has come by then stays
-    /// taken, as it does when the wait is interrupted: [#isHere] tells what to give back.
+    /// Waits until all alternatives have completed, or a timeout elapses. Completed alternatives
+    /// stay taken after a timeout or an interruption; [#isHere] shows which ones to give back.
     ///
-    /// @param nanos how long at most; zero or more
-    /// @return whether all are there
+    /// @param nanos the timeout; zero or more
+    /// @return whether all have completed
     public static boolean all(long nanos, Awaited<?>... some) {
         if (nanos < 0) {
             throw new IllegalArgumentException(
@@ -55,9 +57,9 @@ public abstract sealed class Awaited<T> permits AwaitedInLine, Delay {
         return await(some, some.length, nanos, " and ");
     }
 
-    /// The end of a time from now on, for the others to come within.
+    /// An alternative that completes after a delay, for use as a timeout.
     ///
-    /// @param nanos how long; zero or more
+    /// @param nanos the delay from the start of the wait; zero or more
     public static Awaited<Void> delay(long nanos) {
         return new Delay(nanos);
     }
@@ -100,14 +102,14 @@ public abstract sealed class Awaited<T> permits AwaitedInLine, Delay {
         }
     }
 
-    /// Whether it came when it was last waited for.
+    /// Whether this alternative completed in the latest wait.
     public final boolean isHere() {
         return here;
     }
 
-    /// What came: the element, the value of the signal, the result.
+    /// The result: the store item, the signal's value, or the task's result.
     ///
-    /// @throws IllegalStateException if it did not
+    /// @throws IllegalStateException if this alternative did not complete
     public final T get() {
         if (!here) {
             throw new IllegalStateException(this + " has not arrived: check isHere first");
@@ -115,18 +117,18 @@ public abstract sealed class Awaited<T> permits AwaitedInLine, Delay {
         return value;
     }
 
-    /// Says that it is there.
+    /// Marks this alternative as completed.
     final void come(T value) {
         this.here = true;
         this.value = value;
     }
 
-    /// Takes it if that is possible without waiting, and says so by [#come].
+    /// Completes this alternative with [#come] if that is possible without blocking.
     abstract boolean comesAtOnce();
 
-    /// Begins to wait for it.
+    /// Registers the wait.
     abstract void join(Suspension turn, Gathering gathering);
 
-    /// Ends the wait, and says by [#come] if it has come.
+    /// Deregisters the wait, and calls [#come] if it was satisfied.
     abstract void leave();
 }

@@ -4,33 +4,35 @@ import io.faultline.kernel.Suspension;
 
 import java.util.function.Predicate;
 
-/// Something that is waited for in a [Line], as one of several.
+/// The base class for an [Awaited] alternative that waits in the queue ([Line]) of a
+/// synchronisation primitive, such as a store, signal or task. Enters the queue when a composite
+/// wait begins, and withdraws when it ends.
 ///
-/// @param <W> what a waiter brings to the line, or is given there
-/// @param <T> what comes
+/// @param <W> the type of the item that a waiter brings to the queue or receives there
+/// @param <T> the type of the result
 abstract non-sealed class AwaitedInLine<W, T> extends Awaited<T> {
 
     private final Line<W> line;
     private final String what;
     private Waiter<W> waiter;
 
-    /// @param what for people
+    /// @param what a human-readable description of the wait
     AwaitedInLine(Line<W> line, String what) {
         this.line = line;
         this.what = what;
     }
 
-    /// What it brings to the line; null if it is given something there.
+    /// The item that the waiter brings to the queue; null if it receives one.
     W item() {
         return null;
     }
 
-    /// Which elements of a store it wants; null for any.
+    /// A filter for the items of a store; null accepts any.
     Predicate<? super W> wanted() {
         return null;
     }
 
-    /// What is made of the item of a waiter that was let go.
+    /// Converts the item of a served waiter to the result.
     abstract T value(W item);
 
     @Override

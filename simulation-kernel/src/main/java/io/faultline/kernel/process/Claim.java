@@ -2,8 +2,8 @@ package io.faultline.kernel.process;
 
 import io.faultline.kernel.RunningEvent;
 
-/// What an event wants of a [Resource].
+/// A simulation event's request for a number of units (`places`) of a [Resource].
 ///
-/// @param priority lower goes first, and may take away from higher
-/// @param by the event; null where places cannot be taken away, and outside the order of events
+/// @param priority a lower value is served first, and may preempt holders with a higher value
+/// @param by the requesting event; null if the resource is not preemptive, or outside an event
 record Claim(int places, int priority, RunningEvent by) {}

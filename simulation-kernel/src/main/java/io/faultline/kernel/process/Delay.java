@@ -5,7 +5,8 @@ import io.faultline.kernel.Simulation;
 import io.faultline.kernel.Suspension;
 import io.faultline.kernel.Timer;
 
-/// The end of a time, as one of several things that an event waits for.
+/// The timeout alternative of a composite wait: an [Awaited] that completes after a given amount of
+/// virtual time.
 final class Delay extends Awaited<Void> {
 
     private final long nanos;

@@ -1,16 +1,18 @@
 package io.faultline.kernel.process;
 
-/// What one event waits for in several places at once, until enough of it has come.
+/// A countdown shared by the alternatives of one composite wait (`Awaited.any` or `Awaited.all`).
+/// The blocked event is resumed when the required number of alternatives have completed.
 final class Gathering {
 
     private int missing;
 
-    /// @param missing how many of the waits have to end
+    /// @param missing the number of alternatives that must complete
     Gathering(int missing) {
         this.missing = missing;
     }
 
-    /// Takes down that one of the waits has ended, and tells whether it was the last it takes.
+    /// Records that one alternative has completed, and returns whether it was the last one
+    /// required.
     boolean isCompleteNow() {
         return --missing == 0;
     }

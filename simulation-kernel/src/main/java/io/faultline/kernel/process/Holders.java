@@ -8,10 +8,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 
-/// Who has the places of a [Resource], where they can be taken away.
+/// Tracks which simulation events hold the units (`places`) of a preemptive [Resource], and chooses
+/// the victims to interrupt when a request with a higher priority arrives.
 final class Holders {
 
-    /// Places that were taken together.
+    /// Units that were acquired together.
     private static final class Holding {
         private final Claim claim;
         private final SimTime since;
@@ -26,10 +27,10 @@ final class Holders {
 
     private final Resource resource;
 
-    /// In the order of taking.
+    /// In order of acquisition.
     private final List<Holding> holdings = new ArrayList<>();
 
-    /// What was taken away, and is going to be given back all the same, in a `finally` say.
+    /// Preempted holdings, which their events may still release, for example in `finally`.
     private final List<Holding> lost = new ArrayList<>();
 
     Holders(Resource resource) {
@@ -40,12 +41,11 @@ final class Holders {
         holdings.add(new Holding(claim, now));
     }
 
-    /// Takes away as many places as are needed from those that are less urgent, if they have so
-    /// many: from the least urgent first, and among equals from the last to come, which has the
-    /// least work to lose.
+    /// Preempts holders of lower priority if that frees enough units: the lowest priority first,
+    /// and among equals the most recent holder, which has the least work to lose.
     ///
-    /// @return how many places have become free; it may be more than needed, as a holder loses all
-    ///   that it took together
+    /// @return the number of freed units; may exceed `needed`, because a holder loses all units
+    ///   that it acquired together
     int evict(int needed, int priority) {
         lost.removeIf(holding -> holding.claim.by().isOver());
         var victims = new ArrayList<Holding>();
@@ -74,10 +74,10 @@ final class Holders {
         return freed;
     }
 
-    /// Takes places back: first what the event has, then what it has lost, then what others have,
-    /// since who gives back need not be who took.
+    /// Releases units: first those that the event holds, then those that it lost to preemption,
+    /// then those of other holders, since any event may release a resource.
     ///
-    /// @return how many become free by it
+    /// @return the number of units that become free
     int release(RunningEvent by, int places) {
         int left = reduce(holdings, by, places);
         int gone = left - reduce(lost, by, left);

@@ -2,10 +2,10 @@ package io.faultline.kernel.process;
 
 import io.faultline.kernel.SimTime;
 
-/// The reason of an [io.faultline.kernel.Interruption] by an event that has taken away places of a
-/// resource.
+/// The reason carried by an [io.faultline.kernel.Interruption] when a request with a higher
+/// priority has preempted the event's units of a [Resource].
 ///
-/// @param resource which one
-/// @param places how many places are lost, which are all that were taken together
-/// @param since when they were taken
+/// @param resource the preempted resource
+/// @param places the number of lost units: all that were acquired together
+/// @param since when the units were acquired
 public record Preemption(Resource resource, int places, SimTime since) {}

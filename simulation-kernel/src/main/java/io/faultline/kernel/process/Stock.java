@@ -1,17 +1,18 @@
 package io.faultline.kernel.process;
 
-/// A quantity that is filled up and drawn from: a tank, an account, parts in a bin, of which one is
-/// like the other.
+/// A bounded quantity of a uniform good in a simulation, such as the contents of a tank, like
+/// SimPy's `Container`. Taking blocks until enough is available, and putting blocks until there is
+/// room.
 ///
 /// ```java
 /// var petrol = new Stock("petrol", 5_000, 1_000);
-/// petrol.take(45);       // waits until there is so much
-/// petrol.put(4_000);     // waits until there is room for it
+/// petrol.take(45);       // waits until 45 are available
+/// petrol.put(4_000);     // waits until there is room for 4,000
 /// ```
 ///
-/// Amounts are whole numbers, so that what is taken and put back leaves nothing over: count in a
-/// unit that is small enough, such as millilitres. Served in the order of coming, without
-/// overtaking, as [Resource] is. Things that differ are for a [Store].
+/// Amounts are integers, so there are no rounding errors; choose a small enough unit, such as
+/// millilitres. Waiters are served in strict FIFO order, as by [Resource]. For distinguishable
+/// items, use a [Store].
 public final class Stock {
 
     private final Place place;
@@ -20,9 +21,9 @@ public final class Stock {
     private final long capacity;
     private final TimeAverage level;
 
-    /// @param name for people, who read `waits for 45 of stock petrol`
-    /// @param capacity how much there is room for; 1 or more, up to 2⁵³
-    /// @param level how much is there to begin with
+    /// @param name appears in messages, as in `waits for 45 of stock petrol`
+    /// @param capacity the maximum level; from 1 to 2⁵³
+    /// @param level the initial level
     /// @throws IllegalStateException outside a run
     public Stock(String name, long capacity, long level) {
         place = new Place("Stock", name);
@@ -46,41 +47,41 @@ public final class Stock {
         put(amount, Place.FOREVER);
     }
 
-    /// Puts an amount in if there is room for all of it within a time.
+    /// Puts an amount in if there is room for all of it within a timeout.
     ///
-    /// @param nanos how long to wait at most; zero or more
-    /// @return whether it is in; if not, nothing is
+    /// @param nanos the timeout; zero or more
+    /// @return whether the amount was added; if not, the stock is unchanged
     public boolean put(long amount, long nanos) {
         return move(putters, amount, nanos, "put");
     }
 
-    /// Takes an amount out; waits until there is so much.
+    /// Takes an amount out; waits until all of it is available.
     public void take(long amount) {
         take(amount, Place.FOREVER);
     }
 
-    /// Takes an amount out if there is so much within a time.
+    /// Takes an amount out if all of it is available within a timeout.
     ///
-    /// @param nanos how long to wait at most; zero or more
-    /// @return whether it is out; if not, nothing is
+    /// @param nanos the timeout; zero or more
+    /// @return whether the amount was taken; if not, the stock is unchanged
     public boolean take(long amount, long nanos) {
         return move(takers, amount, nanos, "take");
     }
 
-    /// Room for an amount, to wait for together with other things; when it comes, the amount is in.
+    /// A put as one alternative of a composite wait.
     public Awaited<Long> putting(long amount) {
         return awaited(putters, amount, "put");
     }
 
-    /// An amount, to wait for together with other things.
+    /// A take as one alternative of a composite wait.
     public Awaited<Long> taking(long amount) {
         return awaited(takers, amount, "take");
     }
 
-    /// Ends every wait of an entity's events here with a
+    /// Cancels all waits of an entity's events on this stock with a
     /// [java.util.concurrent.CancellationException].
     ///
-    /// @return how many there were
+    /// @return the number of cancelled waits
     public int cancel(Object entity) {
         place.arrive("Stock.cancel");
         int ended = putters.cancel(entity) + takers.cancel(entity);
@@ -92,32 +93,32 @@ public final class Stock {
         return capacity;
     }
 
-    /// How much is in.
+    /// The current level.
     public long level() {
         place.catchUp();
         return now();
     }
 
-    /// How much was in, averaged over time.
+    /// The time-weighted mean level.
     public double meanLevel() {
         place.catchUp();
         return level.mean(place.now());
     }
 
-    /// How those fared who came to put.
+    /// The queueing statistics of puts.
     public QueueStatistics puts() {
         place.catchUp();
         return putters.statistics();
     }
 
-    /// How those fared who came to take.
+    /// The queueing statistics of takes.
     public QueueStatistics takes() {
         place.catchUp();
         return takers.statistics();
     }
 
-    /// Begins all statistics anew, at the end of a warm-up say. A wait that is going on counts
-    /// whole when it ends.
+    /// Resets all statistics, for example after a warm-up. A wait in progress counts in full when
+    /// it ends.
     public void resetStatistics() {
         place.catchUp();
         level.restart(place.now());
@@ -202,7 +203,7 @@ public final class Stock {
         level.set(place.now(), line == putters ? now() + amount : now() - amount);
     }
 
-    /// Lets waiters go for as long as one of them fits.
+    /// Serves the waiters at the heads of both queues for as long as one of them fits.
     private void serve() {
         boolean served = true;
         while (served) {

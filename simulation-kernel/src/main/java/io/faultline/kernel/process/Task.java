@@ -8,7 +8,8 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 
-/// Work that an event starts and does not wait for, or waits for later.
+/// A concurrent activity in a simulation that an event starts and may join later, like a `Future`
+/// in virtual time.
 ///
 /// ```java
 /// var cooking = Task.start("cooking", () -> kitchen.cook(order));   // a blocking event method
@@ -16,15 +17,14 @@ import java.util.concurrent.CancellationException;
 /// var meal = cooking.join();
 /// ```
 ///
-/// The code runs as an event of its own, at the local clock of the event that starts it and in the
-/// name of the same entity. The task is over when the code has returned: what the code merely
-/// posts, as calls of event methods without a result do, it does not wait for. A method that a task
-/// is to wait for is `@Blocking`.
+/// The code runs as a separate event, at the local time and on behalf of the entity of the starting
+/// event. The task ends when the code returns. It does not wait for events that the code only
+/// posts, such as calls of void event methods; mark a method `@Blocking` to wait for it.
 ///
-/// If the code throws, that is thrown where the task is joined. If no event waits for the task when
-/// it happens, it ends the run, as in any event, so that no failure goes unseen.
+/// An exception from the code is rethrown where the task is joined. If no event is joining the task
+/// at that moment, the exception ends the run, as in any event, so that no failure goes unseen.
 ///
-/// @param <T> the result
+/// @param <T> the result type
 public final class Task<T> {
 
     private final Place place;
@@ -45,7 +45,8 @@ public final class Task<T> {
 
     /// Starts a task without a result.
     ///
-    /// @param name for people, who read `ann.cooking() waits for …` and `waits for task cooking`
+    /// @param name appears in messages, as in `ann.cooking() waits for …` and `waits for task
+    ///   cooking`
     /// @throws IllegalStateException outside a run
     public static Task<Void> start(String name, Runnable code) {
         return new Task<Void>(name)
@@ -59,7 +60,8 @@ public final class Task<T> {
 
     /// Starts a task with a result.
     ///
-    /// @param name for people, who read `ann.cooking() waits for …` and `waits for task cooking`
+    /// @param name appears in messages, as in `ann.cooking() waits for …` and `waits for task
+    ///   cooking`
     /// @throws IllegalStateException outside a run
     public static <T> Task<T> start(String name, Callable<T> code) {
         return new Task<T>(name).post(code, code);
@@ -70,26 +72,26 @@ public final class Task<T> {
         return this;
     }
 
-    /// Waits until the task is over. What its code threw is thrown, undeclared.
+    /// Waits until the task has ended. Rethrows any exception of its code, even a checked one.
     ///
-    /// @return its result
+    /// @return the task's result
     public T join() {
         var joining = joining();
         Awaited.all(joining);
         return joining.get();
     }
 
-    /// Waits until the task is over, but not for longer than a time. What its code threw is thrown,
-    /// undeclared.
+    /// Waits until the task has ended, or a timeout elapses. Rethrows any exception of its code,
+    /// even a checked one.
     ///
-    /// @param nanos how long at most; zero or more
-    /// @return its result; empty if the time was over first, or if that was null
+    /// @param nanos the timeout; zero or more
+    /// @return the task's result; empty after a timeout, or if the result is null
     public Optional<T> join(long nanos) {
         var joining = joining();
         return Awaited.all(nanos, joining) ? Optional.ofNullable(joining.get()) : Optional.empty();
     }
 
-    /// Its end, to wait for together with other things.
+    /// The end of this task as one alternative of a composite wait.
     public Awaited<T> joining() {
         return new AwaitedInLine<>(joiners, "task " + place) {
             @Override
@@ -108,12 +110,12 @@ public final class Task<T> {
         };
     }
 
-    /// Interrupts the code where it waits, see [RunningEvent#interrupt]. A task that has not begun
-    /// is called off instead: it never begins, and an event that joins it gets a
+    /// Interrupts the code where it is blocked; see [RunningEvent#interrupt]. A task that has not
+    /// started is cancelled instead: it never runs, and an event that joins it gets a
     /// [CancellationException].
     ///
-    /// @param reason what the interrupted code is to know
-    /// @return false if the task is over, or interrupts itself, in which case nothing happens
+    /// @param reason passed to the interrupted code
+    /// @return false if the task has ended, or interrupts itself, in which case nothing happens
     public boolean interrupt(Object reason) {
         place.arrive("Task.interrupt");
         if (over) {
@@ -129,7 +131,7 @@ public final class Task<T> {
         return true;
     }
 
-    /// Whether the code has returned or thrown, or the task was called off.
+    /// Whether the code has returned or thrown, or the task was cancelled.
     public boolean isOver() {
         place.catchUp();
         return over;
@@ -142,9 +144,9 @@ public final class Task<T> {
         return result;
     }
 
-    /// Tells those who wait.
+    /// Records the outcome and wakes the joiners.
     ///
-    /// @return whether there was one
+    /// @return whether there was a joiner
     private boolean end(T result, Throwable thrown) {
         this.over = true;
         this.result = result;
@@ -177,7 +179,7 @@ public final class Task<T> {
         private final Callable<T> code;
         private final Object written;
 
-        /// @param written the code as the caller has written it
+        /// @param written the caller's original `Runnable` or `Callable`
         Work(Callable<T> code, Object written) {
             this.code = code;
             this.written = written;

@@ -3,7 +3,8 @@ package io.faultline.kernel.process;
 import java.util.Objects;
 import java.util.Optional;
 
-/// A [Signal] that carries a value to those who wait for it.
+/// A [Signal] that carries a value: simulation events block on it until another event sends a value
+/// to one or all of them.
 ///
 /// ```java
 /// var prices = new ValueSignal<Integer>("prices");
@@ -11,10 +12,10 @@ import java.util.Optional;
 /// prices.signalAll(17);             // in another
 /// ```
 ///
-/// A signal that no event waits for is remembered with its value for the next to wait; of several
-/// the last. A signal to all never is.
+/// If no event is waiting, [#signal] stores its value for the next waiter, replacing any stored
+/// value. [#signalAll] never stores a value.
 ///
-/// @param <T> what is told; never null
+/// @param <T> the type of the value; never null
 public final class ValueSignal<T> {
 
     private final Place place;
@@ -22,7 +23,7 @@ public final class ValueSignal<T> {
     private final String what;
     private T remembered;
 
-    /// @param name for people, who read `waits for signal prices`
+    /// @param name appears in messages, as in `waits for signal prices`
     /// @throws IllegalStateException outside a run
     public ValueSignal(String name) {
         place = new Place("ValueSignal", name);
@@ -30,17 +31,17 @@ public final class ValueSignal<T> {
         what = "signal " + name;
     }
 
-    /// Waits for a signal, unless one is remembered.
+    /// Waits for a signal, unless a value is stored.
     ///
-    /// @return what it says
+    /// @return the signal's value
     public T await() {
         return await(Place.FOREVER).orElseThrow();
     }
 
-    /// Waits for a signal, unless one is remembered, but not for longer than a time.
+    /// Waits for a signal or a timeout, unless a value is stored.
     ///
-    /// @param nanos how long at most; zero or more
-    /// @return what it says; empty if none came
+    /// @param nanos the timeout; zero or more
+    /// @return the signal's value; empty after a timeout
     public Optional<T> await(long nanos) {
         place.arrive("ValueSignal.await", nanos);
         var value = useRemembered();
@@ -50,7 +51,7 @@ public final class ValueSignal<T> {
         return Optional.ofNullable(line.await(what, null, nanos)).map(waiter -> waiter.item);
     }
 
-    /// The next signal, to wait for together with other things.
+    /// The next signal as one alternative of a composite wait.
     public Awaited<T> awaiting() {
         return new AwaitedInLine<>(line, what) {
             @Override
@@ -70,13 +71,13 @@ public final class ValueSignal<T> {
         };
     }
 
-    /// Has the first that waits go on; if there is none, the next.
+    /// Resumes the first waiter with a value, or stores the value if there is no waiter.
     public void signal(T value) {
         checkNotNull(value);
         place.act("ValueSignal.signal", () -> signalNow(value));
     }
 
-    /// Has all go on that wait now, in the order in which they came.
+    /// Resumes all current waiters with a value, in FIFO order.
     public void signalAll(T value) {
         checkNotNull(value);
         place.act(
@@ -88,10 +89,10 @@ public final class ValueSignal<T> {
                 });
     }
 
-    /// Ends every wait of an entity's events here with a
+    /// Cancels all waits of an entity's events on this signal with a
     /// [java.util.concurrent.CancellationException].
     ///
-    /// @return how many there were
+    /// @return the number of cancelled waits
     public int cancel(Object entity) {
         place.arrive("ValueSignal.cancel");
         return line.cancel(entity);

@@ -3,22 +3,23 @@ package io.faultline.kernel.random;
 import static org.apache.commons.math3.special.Beta.logBeta;
 import static org.apache.commons.math3.special.Beta.regularizedBeta;
 
-/// A quantity between two bounds whose density can lean to either side: shares, durations of tasks
-/// that were estimated, see [#pert].
+/// The beta distribution, scaled to the interval from `lo` to `hi`. Models bounded, possibly skewed
+/// quantities such as fractions or estimated task durations; see [#pert].
 ///
-/// With both shapes 1 it is uniform; the greater they are, the narrower it is around lo + (hi - lo)
-/// · alpha / (alpha + beta).
+/// With both shape parameters 1 it is uniform. Larger shapes concentrate it around the mean, `lo +
+/// (hi - lo) * alpha / (alpha + beta)`.
 ///
-/// There is no closed form of the quantile. It is found by Newton's method on the logarithm of the
-/// tail probability as a function of ln(x / (1 - x)), which is concave as that of [Gamma] is, so
-/// the method converges from anywhere. The upper half is the lower one of the mirrored
-/// distribution, so that neither tail loses digits.
+/// The quantile has no closed form. It is computed by Newton's method on the logarithm of the tail
+/// probability as a function of ln(x / (1 - x)). That function is concave, as for [Gamma], so the
+/// method converges from any start. The upper half is computed as the lower half of the mirrored
+/// distribution, so that neither tail loses precision.
 ///
 /// Source: Johnson, Kotz & Balakrishnan, _Continuous Univariate Distributions_, vol. 2, 2nd ed.,
-/// ch. 25, with the start after Abramowitz & Stegun, _Handbook of Mathematical Functions_, 26.5.22.
+/// ch. 25; the initial guess follows Abramowitz & Stegun, _Handbook of Mathematical Functions_,
+/// 26.5.22.
 ///
-/// @param alpha how much there is towards `hi`; positive
-/// @param beta how much there is towards `lo`; positive
+/// @param alpha the shape parameter that shifts mass towards `hi`; positive
+/// @param beta the shape parameter that shifts mass towards `lo`; positive
 /// @param lo the lower bound
 /// @param hi the upper bound, greater than `lo`
 public record Beta(double alpha, double beta, double lo, double hi) implements Distribution {
@@ -30,15 +31,14 @@ public record Beta(double alpha, double beta, double lo, double hi) implements D
         Require.finite("hi - lo", hi - lo);
     }
 
-    /// Between 0 and 1.
+    /// The standard beta distribution on the interval from 0 to 1.
     public Beta(double alpha, double beta) {
         this(alpha, beta, 0, 1);
     }
 
-    /// What the least, the most likely and the greatest duration of a task say, as in the planning
-    /// method PERT: smoother than [Triangular], and with less at the bounds. The mean is (lo + 4
-    /// mode
-    /// + hi) / 6.
+    /// The PERT distribution for a minimum, most likely and maximum value: smoother than
+    /// [Triangular], with less mass near the bounds.
+    /// The mean is `(lo + 4 * mode + hi) / 6`.
     public static Beta pert(double lo, double mode, double hi) {
         var triangle = new Triangular(lo, mode, hi); // It has the same conditions.
         double below = (triangle.mode() - lo) / (hi - lo);
@@ -96,7 +96,7 @@ public record Beta(double alpha, double beta, double lo, double hi) implements D
                 "no convergence: quantile of Beta(%s, %s) at %s".formatted(a, b, probability));
     }
 
-    /// A good guess where the density has one hump.
+    /// An initial guess from a normal approximation, for a unimodal density.
     private static double nearlyNormalLogit(double a, double b, double probability) {
         double z = -StandardNormal.quantile(probability);
         double inA = 1 / (2 * a - 1);

@@ -2,15 +2,16 @@ package io.faultline.kernel.random;
 
 import static org.apache.commons.math3.special.Beta.regularizedBeta;
 
-/// How many of so many independent trials succeed: parts of a batch that have to be reworked.
+/// The binomial distribution: the number of successes in a fixed number of independent trials,
+/// multiplied by a scale factor.
 ///
-/// Quantile: the least number that is not exceeded with probability u.
+/// Quantile: the smallest count whose cumulative probability is at least u.
 ///
 /// Source: Johnson, Kemp & Kotz, _Univariate Discrete Distributions_, 3rd ed., ch. 3.
 ///
-/// @param trials how many there are; 1 or more
-/// @param chance how likely each succeeds; greater than 0 and less than 1
-/// @param each what one success counts for, such as the time that it takes; positive
+/// @param trials the number of trials; 1 or more
+/// @param chance the success probability of each trial; greater than 0 and less than 1
+/// @param each the scale factor, such as the time that one success takes; positive
 public record Binomial(int trials, double chance, double each) implements Distribution {
     public Binomial {
         Require.positive("trials", trials);
@@ -18,7 +19,7 @@ public record Binomial(int trials, double chance, double each) implements Distri
         Require.positive("each", each);
     }
 
-    /// The number itself.
+    /// The unscaled count.
     public Binomial(int trials, double chance) {
         this(trials, chance, 1);
     }

@@ -1,22 +1,22 @@
 package io.faultline.kernel.random;
 
-/// How many trials it takes until one succeeds, that one included: attempts to send, tests until a
-/// fault is found.
+/// The geometric distribution: the number of trials up to and including the first success, such as
+/// attempts to send a message, multiplied by a scale factor.
 ///
-/// Quantile: ln(1 - u) / ln(1 - chance), rounded up. The common alternative counts the failures
-/// only, which is one less.
+/// Quantile: ln(1 - u) / ln(1 - chance), rounded up. The other common convention counts only the
+/// failures, which is one less.
 ///
 /// Source: Johnson, Kemp & Kotz, _Univariate Discrete Distributions_, 3rd ed., ch. 5.
 ///
-/// @param chance how likely each trial succeeds; greater than 0 and less than 1
-/// @param each what one trial counts for, such as the time that it takes; positive
+/// @param chance the success probability of each trial; greater than 0 and less than 1
+/// @param each the scale factor, such as the time that one trial takes; positive
 public record Geometric(double chance, double each) implements Distribution {
     public Geometric {
         Require.insideUnitInterval("chance", chance);
         Require.positive("each", each);
     }
 
-    /// The number itself.
+    /// The unscaled count.
     public Geometric(double chance) {
         this(chance, 1);
     }

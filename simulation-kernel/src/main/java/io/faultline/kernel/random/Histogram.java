@@ -4,15 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 
-/// Measured values with how often each was measured: what [Empirical] is for a list in which values
-/// recur, without the list.
+/// An empirical distribution stored as distinct measured values with cumulative counts. Equivalent
+/// to an [Empirical] over the full list of samples, but compact when values repeat.
 ///
-/// @param bars the different values, ascending; not empty
+/// @param bars the distinct values, ascending; not empty
 public record Histogram(List<Bar> bars) implements Distribution {
 
-    /// A value that was measured.
+    /// A measured value.
     ///
-    /// @param rank how many of all measurements do not exceed it
+    /// @param rank the number of measurements less than or equal to the value
     public record Bar(double value, long rank) {}
 
     public Histogram {
@@ -49,7 +49,7 @@ public record Histogram(List<Bar> bars) implements Distribution {
         return bars.get(index).rank - (index == 0 ? 0 : bars.get(index - 1).rank);
     }
 
-    /// As that of [Empirical]: the least value that at least a fraction u does not exceed.
+    /// As for [Empirical]: the smallest value whose cumulative fraction is at least u.
     @Override
     public double quantile(double u) {
         Require.insideUnitInterval(u);

@@ -1,17 +1,17 @@
 package io.faultline.kernel.random;
 
-/// The sum of many small influences: errors of measurement, dimensions of parts, what a worker
-/// needs more or less than usual.
+/// The normal (Gaussian) distribution, which models the sum of many small influences, such as
+/// measurement errors.
 ///
 /// Quantile: mean + deviation · z(u), where z is the quantile of the standard normal distribution.
-/// The common alternative to the standard deviation is the variance, its square. There are negative
-/// variates, be they rare; as a span of time, they are 0, see [Distribution#spanOf]. If that is
-/// more than rare, the time is rather [LogNormal] or [Gamma].
+/// The parameter is the standard deviation, not the variance. Samples can be negative; as durations
+/// they are clamped to 0, see [Distribution#spanOf]. If that happens often, use [LogNormal] or
+/// [Gamma] instead.
 ///
 /// Source: Johnson, Kotz & Balakrishnan, _Continuous Univariate Distributions_, vol. 1, 2nd ed.,
 /// ch. 13.
 ///
-/// @param mean the mean, which is the median too
+/// @param mean the mean, which is also the median
 /// @param deviation the standard deviation; positive
 public record Normal(double mean, double deviation) implements Distribution {
     public Normal {

@@ -1,6 +1,7 @@
 package io.faultline.kernel.random;
 
-/// The door for distributions of your own.
+/// The extension point for custom probability distributions, which are sampled by applying their
+/// quantile function to a uniform random number.
 ///
 /// ```java
 /// /// Either quick or slow.
@@ -12,7 +13,7 @@ package io.faultline.kernel.random;
 /// }
 /// ```
 ///
-/// [#quantile] never decreases, and depends on u and the parameters alone, so that one uniform
-/// makes one variate. To give the same bits on every machine, it calls [StrictMath] where [Math]
-/// has a transcendental method.
+/// [#quantile] must be non-decreasing, and must depend only on u and the parameters, so that each
+/// sample consumes one uniform number. For bit-identical results on every machine, it must use
+/// [StrictMath] instead of [Math] for transcendental functions.
 public non-sealed interface OwnDistribution extends Distribution {}

@@ -3,23 +3,23 @@ package io.faultline.kernel.random;
 import static org.apache.commons.math3.special.Gamma.regularizedGammaP;
 import static org.apache.commons.math3.special.Gamma.regularizedGammaQ;
 
-/// How many of independent events there are in a given time: defects of a part, guests that come
-/// together, pages that a request loads.
+/// The Poisson distribution: the number of independent events in a fixed interval, such as the
+/// pages that a request loads, multiplied by a scale factor.
 ///
-/// Quantile: the least number that is not exceeded with probability u. The variance of the number
-/// is its mean.
+/// Quantile: the smallest count whose cumulative probability is at least u. The variance of the
+/// count equals its mean.
 ///
 /// Source: Johnson, Kemp & Kotz, _Univariate Discrete Distributions_, 3rd ed., ch. 4.
 ///
-/// @param count how many there are on average; positive
-/// @param each what one of them counts for, such as the time that it takes; positive
+/// @param count the mean number of events; positive
+/// @param each the scale factor, such as the time that one event takes; positive
 public record Poisson(double count, double each) implements Distribution {
     public Poisson {
         Require.positive("count", count);
         Require.positive("each", each);
     }
 
-    /// The number itself.
+    /// The unscaled count.
     public Poisson(double count) {
         this(count, 1);
     }

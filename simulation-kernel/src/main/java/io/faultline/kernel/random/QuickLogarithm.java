@@ -1,13 +1,13 @@
 package io.faultline.kernel.random;
 
-/// Natural logarithms that are nearly right, in a fraction of the time: no division, and a table in
-/// place of most of the polynomial.
+/// A fast approximation of the natural logarithm for sampling random durations. Uses a lookup table
+/// and a short polynomial, and no division.
 ///
-/// A draw that is rounded to whole nanoseconds needs no more, unless it lies right between two of
-/// them.
+/// The precision suffices for a sample that is rounded to whole nanoseconds, unless the sample lies
+/// very close to a rounding boundary.
 final class QuickLogarithm {
 
-    /// No result is further than this from the logarithm, nor from what [StrictMath] makes of it.
+    /// The maximum absolute error, relative to both the exact logarithm and [StrictMath]'s result.
     static final double ERROR = 1e-13;
 
     private static final int BITS = 7;
@@ -18,7 +18,8 @@ final class QuickLogarithm {
     private static final long ONE = (long) BIAS << FRACTION;
     private static final double LN_2 = StrictMath.log(2);
 
-    /// For each stretch of [1, 2): the reciprocal of its middle, and the logarithm of that.
+    /// For each subinterval of [1, 2): the reciprocal of its midpoint, and that reciprocal's
+    /// logarithm.
     private static final double[] TABLE = new double[2 * SIZE];
 
     static {
@@ -31,10 +32,10 @@ final class QuickLogarithm {
 
     private QuickLogarithm() {}
 
-    /// The logarithm of 1 / x, within the [#ERROR].
+    /// Approximates ln(1 / x) to within [#ERROR].
     ///
-    /// With x = 2ᵉ m and a reciprocal r near 1 / m, it is ln r - e ln 2 - ln(1 + f), where f = r m
-    /// - 1 is less than 2⁻⁸, so that five terms of the series do.
+    /// With x = 2ᵉ m and a tabulated r near 1 / m, the result is ln r - e ln 2 - ln(1 + f), where
+    /// f = r m - 1 is less than 2⁻⁸, so that five terms of the series suffice.
     ///
     /// @param x from 2⁻⁵³ to 1
     static double ofReciprocal(double x) {

@@ -1,16 +1,17 @@
 package io.faultline.kernel.random;
 
-/// What people guess who know no more than the least, the most and the most likely value.
+/// The triangular distribution, used when only the minimum, the most likely value and the maximum
+/// of a quantity are known.
 ///
-/// Quantile: up to the mode lo + √(u c) (hi - lo), where c = (mode - lo) / (hi - lo) is the
-/// probability of less than the mode; beyond, hi - √((1 - u) (1 - c)) (hi - lo).
+/// Quantile: up to the mode, lo + √(u c) (hi - lo), where c = (mode - lo) / (hi - lo) is the
+/// probability of a value below the mode; above it, hi - √((1 - u) (1 - c)) (hi - lo).
 ///
 /// Source: Johnson, Kotz & Balakrishnan, _Continuous Univariate Distributions_, vol. 2, 2nd ed.,
 /// ch. 26.
 ///
-/// @param lo the least value
+/// @param lo the minimum
 /// @param mode the most likely value, from `lo` to `hi`
-/// @param hi the greatest value, greater than `lo`
+/// @param hi the maximum, greater than `lo`
 public record Triangular(double lo, double mode, double hi) implements Distribution {
     public Triangular {
         Require.finite("lo", lo);
@@ -28,7 +29,7 @@ public record Triangular(double lo, double mode, double hi) implements Distribut
         if (u <= below) {
             return Math.min(mode, lo + Math.sqrt(u * below) * width);
         }
-        // 1 - √a as (1 - a) / (1 + √a), which loses nothing where a is nearly 1.
+        // Computes 1 - √a as (1 - a) / (1 + √a), which avoids cancellation where a is nearly 1.
         double root = Math.sqrt((1 - u) * (1 - below));
         return Math.clamp(lo + (u + below - u * below) / (1 + root) * width, mode, hi);
     }

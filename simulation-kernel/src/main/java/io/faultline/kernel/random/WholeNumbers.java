@@ -2,13 +2,14 @@ package io.faultline.kernel.random;
 
 import java.util.function.DoublePredicate;
 
-/// Finds quantiles of kinds that count.
+/// Computes the quantiles of discrete distributions, such as [Poisson] and [Binomial], by an
+/// exponential search from an initial guess followed by bisection.
 final class WholeNumbers {
     private WholeNumbers() {}
 
-    /// The least whole number from 0 on for which something holds that holds for all greater ones.
+    /// The smallest non-negative integer that satisfies a monotone predicate.
     ///
-    /// @param near where to begin to look; the nearer, the faster
+    /// @param near the initial guess; the closer, the faster the search
     static double least(double near, DoublePredicate holds) {
         double high = Math.max(0, Math.rint(near));
         double low = high - 1;
@@ -26,7 +27,7 @@ final class WholeNumbers {
                 stride *= 2;
             } while (!holds.test(high));
         }
-        // It holds at `high` and not at `low`, and -1 is as good as one where it does not.
+        // Invariant: the predicate is true at `high` and false at `low`; -1 counts as false.
         while (high - low > 1) {
             double middle = Math.floor((low + high) / 2);
             if (holds.test(middle)) {

@@ -3,13 +3,14 @@ package io.faultline.kernel.statistics;
 import java.math.BigDecimal;
 import java.util.Locale;
 
-/// A number that was estimated, and where it lies with some confidence.
+/// A statistical point estimate, such as a mean or quantile of simulation results, with its
+/// confidence interval.
 ///
-/// @param value the estimate
-/// @param low the lower end of the interval; infinite if the values were too few to tell
-/// @param high the upper end of the interval; likewise
-/// @param confidence in how many of 1 such cases the interval has the true number in it
-/// @param count of how many values
+/// @param value the point estimate
+/// @param low the lower bound; infinite if there were too few samples
+/// @param high the upper bound; infinite if there were too few samples
+/// @param confidence the confidence level, such as 0.95
+/// @param count the sample size
 public record Estimate(double value, double low, double high, double confidence, int count) {
 
     /// Half of the width of the interval.
@@ -17,7 +18,7 @@ public record Estimate(double value, double low, double high, double confidence,
         return (high - low) / 2;
     }
 
-    /// Whether a number lies in the interval, so that the values do not speak against it.
+    /// Whether a number lies in the confidence interval.
     public boolean contains(double number) {
         return low <= number && number <= high;
     }

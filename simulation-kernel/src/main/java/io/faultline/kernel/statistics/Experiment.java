@@ -6,7 +6,7 @@ import java.util.function.LongFunction;
 import java.util.function.LongToDoubleFunction;
 import java.util.stream.LongStream;
 
-/// Runs a model with many seeds, on all cores.
+/// Runs independent replications of a simulation model with many seeds, in parallel on all cores.
 ///
 /// ```java
 /// var wait = Experiment.series(30, 42, seed -> {
@@ -16,41 +16,41 @@ import java.util.stream.LongStream;
 /// }).mean(0.95);
 /// ```
 ///
-/// The seeds are drawn from one, so an experiment can be repeated; and the first of more runs are
-/// the same as those of fewer. Two variants of a model that get the same seeds are compared by
-/// [Series#minus].
+/// The seeds are derived from one base seed, so an experiment is reproducible, and a longer
+/// experiment starts with the same runs as a shorter one. To compare two variants of a model, run
+/// them with the same seeds and use [Series#minus].
 public final class Experiment {
 
-    /// So many runs are the least whose scatter says anything.
+    /// The initial number of runs; fewer give no useful estimate of the variance.
     private static final int FIRST_RUNS = 10;
 
     private Experiment() {}
 
-    /// Runs a model so many times.
+    /// Runs a model `count` times.
     ///
-    /// @param base the seed of the experiment, from which those of the runs are drawn
-    /// @param run the result of the run with a seed; called in several threads at once
+    /// @param base the experiment's seed, from which the seeds of the runs are derived
+    /// @param run computes the result for a seed; called from several threads at once
     /// @return the results in the order of the seeds
     public static <R> List<R> run(int count, long base, LongFunction<R> run) {
         return run(0, count, base, run);
     }
 
-    /// One number of each of so many runs.
+    /// Runs a model `count` times, and collects one number from each run.
     public static Series series(int count, long base, LongToDoubleFunction run) {
         var series = new Series();
         run(count, base, run::applyAsDouble).forEach(series::add);
         return series;
     }
 
-    /// One number of each of as many runs as it takes to know its mean so well.
+    /// Collects one number per run, adding runs until the mean is known to a relative precision.
     ///
     /// Source: the relative-precision procedure in Law, _Simulation Modeling and Analysis_, 5th
-    /// ed., section 9.4.1. As it stops when the interval happens to be narrow, the true confidence
-    /// is a little less than that asked for.
+    /// ed., section 9.4.1. Because it stops when the interval happens to be narrow, the true
+    /// confidence is slightly lower than requested.
     ///
-    /// @param precision how wide the half of the interval may be, as a fraction of the mean: 0.05
+    /// @param precision the interval's maximum half-width as a fraction of the mean, such as 0.05
     /// @param confidence such as 0.95
-    /// @param most how many runs at most; if they do not suffice, the interval is wider
+    /// @param most the maximum number of runs; if these do not suffice, the interval is wider
     public static Series seriesWithin(
             double precision, double confidence, int most, long base, LongToDoubleFunction run) {
         if (!(precision > 0)) {
@@ -69,7 +69,7 @@ public final class Experiment {
     }
 
     private static <R> List<R> run(int from, int to, long base, LongFunction<R> run) {
-        // Drawn before they are shared out: a parallel stream would split the generator.
+        // Generate the seeds first: a parallel stream would split the generator.
         var seeds = new SplittableRandom(base).longs(to).toArray();
         return LongStream.of(seeds).skip(from).parallel().mapToObj(run).toList();
     }

@@ -3,8 +3,8 @@ package io.faultline.kernel.statistics;
 import java.util.Arrays;
 import java.util.Locale;
 
-/// A histogram: how many values fall into each of some ranges of equal width. Keeps no values, so
-/// there may be any number of them.
+/// A histogram with bins of equal width, plus underflow and overflow counts, for simulation output.
+/// Stores only counts, so memory use is constant.
 ///
 /// ```java
 /// var stays = new Frequencies(0, 5, 12);   // 0 to 5, 5 to 10, …, 55 to 60 minutes
@@ -21,9 +21,9 @@ public final class Frequencies {
     private long below;
     private long above;
 
-    /// @param from where the first range begins
-    /// @param width of each range; more than 0
-    /// @param classes how many ranges there are
+    /// @param from the lower edge of the first bin
+    /// @param width the width of each bin; more than 0
+    /// @param classes the number of bins
     public Frequencies(double from, double width, int classes) {
         if (!(width > 0) || !Double.isFinite(from + width * classes) || classes < 1) {
             throw new IllegalArgumentException(
@@ -48,37 +48,37 @@ public final class Frequencies {
         }
     }
 
-    /// How many ranges there are.
+    /// The number of bins.
     public int classes() {
         return counts.length;
     }
 
-    /// Where a range begins; the end of the last one for the number of ranges.
+    /// The lower edge of a bin; for an index equal to the number of bins, the last upper edge.
     public double start(int range) {
         return from + range * width;
     }
 
-    /// How many values are in a range, its beginning included and its end not.
+    /// The number of values in a bin, including its lower edge and excluding its upper edge.
     public long count(int range) {
         return counts[range];
     }
 
-    /// How many values are less than the first range has.
+    /// The number of values below the first bin.
     public long below() {
         return below;
     }
 
-    /// How many values are greater than the last range has.
+    /// The number of values beyond the last bin.
     public long above() {
         return above;
     }
 
-    /// How many values there are.
+    /// The number of all values.
     public long total() {
         return below + Arrays.stream(counts).sum() + above;
     }
 
-    /// A line for each range, with a bar.
+    /// A text bar chart with one line per bin.
     @Override
     public String toString() {
         long most =

@@ -8,8 +8,9 @@ import org.apache.commons.math3.distribution.TDistribution;
 import java.util.Arrays;
 import java.util.OptionalInt;
 
-/// Values in the order in which they came, all of them kept: the waits of customers in one run, or
-/// one average of each of many runs.
+/// An ordered sample of simulation output, such as the waiting times in one run or one mean from
+/// each of many runs. Retains all values, and computes confidence intervals, quantiles, warm-up
+/// truncation and batch means.
 ///
 /// ```java
 /// var waits = new Series();
@@ -20,7 +21,7 @@ import java.util.OptionalInt;
 /// ```
 public final class Series {
 
-    /// How many values the search for the end of the warm-up takes together.
+    /// The batch size of the MSER-5 warm-up rule.
     private static final int TOGETHER = 5;
 
     private double[] values;
@@ -63,10 +64,10 @@ public final class Series {
         return tally;
     }
 
-    /// The mean, with Student's interval.
+    /// The mean, with a Student's t confidence interval.
     ///
-    /// The values must be independent, and be so many, or so nearly normal, that their mean is
-    /// normal: averages of runs are, or of long batches.
+    /// The values must be independent, and their mean approximately normal. This holds for the
+    /// means of runs or of long batches.
     ///
     /// @param confidence such as 0.95
     public Estimate mean(double confidence) {
@@ -84,7 +85,7 @@ public final class Series {
                 tally.mean(), tally.mean() - half, tally.mean() + half, confidence, size);
     }
 
-    /// The least value that at least a share of them does not exceed.
+    /// The smallest value whose cumulative fraction is at least `share`.
     ///
     /// @param share 0.5 for the median, 0.99 for the 99th percentile
     public double quantile(double share) {
@@ -95,12 +96,12 @@ public final class Series {
         return sorted()[(int) Math.ceil(share * size) - 1];
     }
 
-    /// The quantile, with an interval from one of the values to another that holds whatever their
-    /// distribution is. The values must be independent.
+    /// A quantile, with a distribution-free confidence interval between two order statistics. The
+    /// values must be independent.
     ///
     /// Source: Conover, _Practical Nonparametric Statistics_, 3rd ed., section 3.2.
     ///
-    /// @param confidence such as 0.95; the true confidence is that or more
+    /// @param confidence such as 0.95; the true confidence is at least this
     public Estimate quantile(double share, double confidence) {
         double value = quantile(share);
         checkShare("the confidence", confidence);
@@ -118,9 +119,9 @@ public final class Series {
                 size);
     }
 
-    /// How many values belong to the warm-up, in which a run still shows how it was begun: those
-    /// without which the mean of the rest is known best. Empty if that is more than half of them,
-    /// so that the run was too short to settle.
+    /// The length of the warm-up (initial transient): the number of leading values whose removal
+    /// minimises the standard error of the mean. Empty if that is more than half of the values,
+    /// which means that the run was too short to reach a steady state.
     ///
     /// The rule is MSER-5: White, Cobb & Spratt, "A comparison of five steady-state truncation
     /// heuristics for simulation", Winter Simulation Conference 2000.
@@ -130,7 +131,7 @@ public final class Series {
         double squares = 0;
         double least = Double.POSITIVE_INFINITY;
         int best = 0;
-        // From the end on, so that one pass is enough. The last few have too few behind them.
+        // Scan backwards, so one pass suffices. Skip cut points that leave too few batches.
         double origin = size == 0 ? 0 : values[size - 1];
         for (int group = groups - 1; group >= 0; group--) {
             double mean = meanOf(group * TOGETHER, TOGETHER) - origin;
@@ -160,18 +161,18 @@ public final class Series {
                                         + " values; run it for longer")));
     }
 
-    /// The values from one on, the first being 0.
+    /// The values from a zero-based index onwards.
     public Series from(int first) {
         return new Series(Arrays.copyOfRange(values, first, size), size - first);
     }
 
-    /// The averages of so many equal parts. If the parts are long, they are nearly independent
-    /// although neighbouring values are not; [#correlation] of the result tells. What does not fill
-    /// a part is left out at the beginning.
+    /// The means of equal consecutive batches. Long batches are nearly independent even if
+    /// neighbouring values are not; check the result's [#correlation]. Leftover values are dropped
+    /// from the beginning.
     ///
     /// Source: Law, _Simulation Modeling and Analysis_, 5th ed., section 9.5.3.
     ///
-    /// @param count how many parts; 20 are usual
+    /// @param count the number of batches; 20 is usual
     public Series batches(int count) {
         if (count < 2 || count > size) {
             throw new IllegalArgumentException(
@@ -187,8 +188,8 @@ public final class Series {
         return new Series(means, count);
     }
 
-    /// How much neighbouring values have in common: 0 if nothing, up to 1 if the next is as the one
-    /// before. Of independent values it is within ±2 / √size in 19 of 20 cases.
+    /// The lag-1 autocorrelation. For independent values it is within ±2 / √size with 95%
+    /// probability.
     public double correlation() {
         double mean = tally().mean();
         double common = 0;
@@ -201,8 +202,8 @@ public final class Series {
         return common / all;
     }
 
-    /// Each value less that of another series at the same place: two variants of a model, run with
-    /// the same seeds, differ by this, and chance that is common to both cancels out.
+    /// The element-wise differences from another series. For two variants of a model that ran with
+    /// the same seeds, their common randomness cancels out.
     public Series minus(Series other) {
         if (other.size != size) {
             throw new IllegalArgumentException(
@@ -216,9 +217,9 @@ public final class Series {
         return new Series(differences, size);
     }
 
-    /// How often there are values of each size, from the least to the greatest.
+    /// A histogram of the values, from the minimum to the maximum.
     ///
-    /// @param classes how many ranges of equal width
+    /// @param classes the number of bins
     public Frequencies frequencies(int classes) {
         var tally = tally();
         double width = tally.max() > tally.min() ? (tally.max() - tally.min()) / classes : 1;

@@ -1,10 +1,9 @@
-/// What runs show, and how sure that is.
+/// Statistical analysis of simulation output: estimates, confidence intervals and histograms.
 ///
-/// Values of one run that follow each other are alike: the next customer waits about as long as the
-/// one before. So their number says little, and an interval computed as if they were independent is
-/// too narrow. There are two ways to values that are independent: many runs ([Experiment]), or one
-/// long run without its warm-up, cut into batches ([Series#withoutWarmUp], [Series#batches]).
+/// Consecutive values of one run are autocorrelated: a customer waits about as long as the previous
+/// one. A confidence interval that treats them as independent is too narrow. There are two ways to
+/// obtain independent values: many runs ([Experiment]), or one long run without its warm-up,
+/// divided into batches ([Series#withoutWarmUp], [Series#batches]).
 ///
-/// What is averaged over time, and tallies that keep no values, are in
-/// [io.faultline.kernel.process].
+/// Time-weighted averages, and tallies that store no values, are in [io.faultline.kernel.process].
 package io.faultline.kernel.statistics;

@@ -31,17 +31,20 @@ import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.util.ElementFilter;
 
-/// Finds calls of the kernel and of entities that do something else than they seem to say, because
-/// only calls of events are posted and everything around them happens at once.
+/// Compile-time checks that warn about misleading uses of the simulation kernel. Only calls of
+/// event methods are deferred; all surrounding code runs at once. Reports field assignments inside
+/// `Kronos.after`, `timer` or `every`, values that `every` reads only once, and try-with-resources
+/// on an entity whose `close()` is an event.
 ///
-/// @param report where to say it: the place in the source, and what it is
+/// @param report receives the source position and the message of each warning
 record CallDiagnostics(Trees trees, SourceModel entities, BiConsumer<TreePath, String> report) {
 
     private static final Set<String> POSTERS =
             Set.of("io.faultline.kernel.entity.Kronos", "io.faultline.kernel.Simulation");
     private static final Set<String> POSTING = Set.of("after", "timer", "every");
 
-    /// Types of the JDK that never change, whose methods therefore answer the same every time.
+    /// JDK packages whose types are assumed immutable, so their methods always return the same
+    /// value.
     private static final Set<String> CONSTANT = Set.of("java.lang.", "java.time.");
 
     /// Checks a call if it is one of `after`, `timer` or `every`.
@@ -102,14 +105,14 @@ record CallDiagnostics(Trees trees, SourceModel entities, BiConsumer<TreePath, S
         };
     }
 
-    /// Whether something is a field that may have another value later.
+    /// Whether an element is a non-final field.
     private static boolean isVariable(Element element) {
         return element != null
                 && element.getKind() == ElementKind.FIELD
                 && !element.getModifiers().contains(Modifier.FINAL);
     }
 
-    /// Reports what code that is to post calls changes while it does so.
+    /// Reports field assignments in a lambda that is meant to post events, since they run at once.
     private final class Changes extends TreePathScanner<Void, Void> {
         private final String poster;
 
@@ -158,7 +161,7 @@ record CallDiagnostics(Trees trees, SourceModel entities, BiConsumer<TreePath, S
             }
         }
 
-        /// What runs another time.
+        /// Skips nested lambdas, which run at another time.
         @Override
         public Void visitLambdaExpression(LambdaExpressionTree tree, Void nothing) {
             return null;
@@ -170,7 +173,7 @@ record CallDiagnostics(Trees trees, SourceModel entities, BiConsumer<TreePath, S
         }
     }
 
-    /// Reports what is read once although it is there for a call that is repeated.
+    /// Reports changing values that are read only once although `every` repeats the call.
     private final class Repeated extends TreePathScanner<Void, Void> {
 
         void check(TreePath code) {
