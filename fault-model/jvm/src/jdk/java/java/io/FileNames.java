@@ -192,7 +192,7 @@ public final class FileNames {
         try {
             return Files.getLastModifiedTime(file.toPath()).toMillis();
         } catch (IOException e) {
-            return 0; // There is none.
+            return 0; // The file does not exist.
         }
     }
 

@@ -31,7 +31,7 @@ public final class LeftThreads {
         for (var thread : threads) {
             var left = (VirtualThread) thread;
             if (left.state == VirtualThread.WAIT || left.state == VirtualThread.TIMED_WAIT) {
-                left.timeoutTask = null; // It is an event of the run, which may go on.
+                left.timeoutTask = null; // A simulation event, and the run may continue.
                 left.interrupt();
             }
         }
@@ -96,7 +96,7 @@ public final class LeftThreads {
         try {
             return type.getDeclaredFields0(false);
         } catch (LinkageError e) {
-            return new Field[0]; // The program lacks a class that one of them is of.
+            return new Field[0]; // A field's type is missing from the class path.
         }
     }
 

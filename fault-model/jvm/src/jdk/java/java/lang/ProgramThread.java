@@ -21,7 +21,7 @@ import jdk.internal.vm.ThreadContainer;
             "java.lang.ref.",
             "jdk.internal.misc."
         })
-@SuppressWarnings({"PMD.AvoidThreadGroup", "PMD.DontCallThreadRun"}) // It is what Thread is.
+@SuppressWarnings({"PMD.AvoidThreadGroup", "PMD.DontCallThreadRun"}) // Mirrors Thread.
 public class ProgramThread extends VirtualThread {
 
     private final Runnable target;

@@ -214,7 +214,7 @@ public final class HashCodes {
         return end < 0 ? name : name.substring(0, end);
     }
 
-    /// Generates one program's hash codes. It uses no lambdas, because linking one needs hash codes.
+    /// Generates one program's hash codes. It uses no lambdas, since linking one needs hash codes.
     static final class Generator {
         private final int seed;
         private final Map<String, Integer> counts = new HashMap<>();

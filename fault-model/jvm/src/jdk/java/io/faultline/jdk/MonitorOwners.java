@@ -2,8 +2,9 @@ package io.faultline.jdk;
 
 import jdk.internal.misc.Unsafe;
 
-/// Reads from HotSpot's object header and `ObjectMonitor` whether a monitor has an owner. Java has
-/// no way to try a monitor without blocking.
+/// Tests whether entering a monitor would block, by reading its owner from HotSpot's object header
+/// and `ObjectMonitor`. The simulator needs this for pinned threads, and Java has no `tryLock` for
+/// monitors.
 public final class MonitorOwners {
 
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();

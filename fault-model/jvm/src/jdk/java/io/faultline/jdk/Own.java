@@ -62,7 +62,7 @@ public final class Own {
         var values = jvm.fields();
         if (values[field] == null) {
             var made = make(ofJvm, Makers.ALL[field]);
-            if (values[field] == null) { // Making it may have done that.
+            if (values[field] == null) { // The factory may have set the field.
                 values[field] = made == null ? Makers.NULL : made;
             }
         }

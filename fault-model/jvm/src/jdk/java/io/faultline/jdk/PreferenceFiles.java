@@ -3,7 +3,8 @@ package io.faultline.jdk;
 import java.io.File;
 import java.io.IOException;
 
-/// Replaces the native methods of `java.util.prefs`, which would open files of the real machine.
+/// Replaces the native methods of `java.util.prefs` for simulated programs, since they would open
+/// files of the real machine.
 public final class PreferenceFiles {
 
     private static final String PREFERENCES = "java.util.prefs.FileSystemPreferences";

@@ -7,7 +7,7 @@ import jdk.internal.vm.annotation.Hidden;
 import java.util.HashMap;
 import java.util.Map;
 
-/// Gives a process its own monitors for the objects that the JVM shares between all processes:
+/// Gives each simulated process its own monitors for the objects that the whole JVM shares:
 /// interned strings, the JDK's classes, and cached `Boolean`, `Integer` and `Long` values.
 ///
 /// A killed thread never releases its monitors. If it held a shared one, it would block the

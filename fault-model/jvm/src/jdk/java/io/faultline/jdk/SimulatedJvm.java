@@ -521,7 +521,7 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
             if (nanos > 0) {
                 schedule(() -> leave(carrier, staying), nanos, TimeUnit.NANOSECONDS);
             }
-            waiting.handOver(); // For its step goes on only when it has waited.
+            waiting.handOver(); // This step reaches its own handOver only after the wait.
             ClassInitialisers.countSuspended(1);
             staying.stay.await();
             ClassInitialisers.countSuspended(-1);

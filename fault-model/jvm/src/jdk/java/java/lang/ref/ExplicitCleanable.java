@@ -2,7 +2,8 @@ package java.lang.ref;
 
 import io.faultline.jdk.InPlaceOf;
 
-/// A cleaning action of the JDK that runs only when its object is closed, not when it is collected.
+/// A replacement for some of the JDK's `Cleaner` actions in simulated programs. It runs only when
+/// its object is closed, never when the object is garbage collected.
 ///
 /// These actions stop the threads of an unreachable timer, executor or client. The JVM's cleaner
 /// would wake a program's thread whenever the real garbage collector runs.

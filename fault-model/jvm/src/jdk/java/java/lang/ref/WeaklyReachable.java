@@ -12,7 +12,7 @@ import java.util.List;
 /// `System.gc()` or has created many such references.
 @SuppressWarnings({
     "PMD.DoNotCallGarbageCollectionExplicitly", // The program does.
-    "PMD.SingularField", // To be there is what the objects in it are for.
+    "PMD.SingularField", // The field exists to keep objects reachable.
     "PMD.UnusedPrivateField" // It is used from a static method.
 })
 public final class WeaklyReachable {
@@ -60,7 +60,7 @@ public final class WeaklyReachable {
     }
 
     /// Registers a reference that the calling program has created.
-    @SuppressWarnings("unchecked") // Nothing is asked of the object.
+    @SuppressWarnings("unchecked") // The referent is only held.
     static void keep(Reference<?> reference, Object object) {
         var jvm = ProgramThreads.jvm();
         if (jvm != null && object != null) {

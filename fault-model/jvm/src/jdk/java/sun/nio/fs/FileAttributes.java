@@ -56,7 +56,7 @@ public final class FileAttributes {
         if (!attributes.isDirectory() && attributes.st_nlink > 1) {
             attributes.st_nlink -= OwnDisk.hiddenLinks(attributes.st_dev, attributes.st_ino);
         }
-        if (real.equals(name) || !jvm.folder().isOwn(real)) { // It is one of the real machine.
+        if (real.equals(name) || !jvm.folder().isOwn(real)) { // A file of the real machine.
             setTime(attributes, Platform.BEGINNING);
         } else if (jvm.isReal(attributes.st_mtime_sec)) {
             long now = jvm.epochNanos();

@@ -14,7 +14,7 @@ import java.util.Queue;
 public final class FolderListings {
 
     /// The entries not yet returned, by directory handle.
-    private static final Map<Long, Queue<byte[]>> OPEN = new HashMap<>(); // looked up alone
+    private static final Map<Long, Queue<byte[]>> OPEN = new HashMap<>(); // never iterated
 
     private FolderListings() {}
 

@@ -18,8 +18,8 @@ final class Ballots {
     private final int needed;
     private final int[] watched;
     private final Finding[] own;
-    private final boolean[] isSettled; // once most agree, until it finds something anew
-    private final List<Map<PartitionId, Long>> others = new ArrayList<>(); // have no order
+    private final boolean[] isSettled; // set by a quorum, cleared by a new finding
+    private final List<Map<PartitionId, Long>> others = new ArrayList<>(); // order is irrelevant
 
     /// @param needed how many other monitors must also accuse a shard
     /// @param watched the ranks of the watched shards

@@ -31,7 +31,7 @@ public class Prober extends Actor {
     private final Timer[] timers;
     private final long[] numbers;
     private final boolean[] isAnswered;
-    private final long[] asked; // what the clock had counted then
+    private final long[] asked; // send times, by the monotonic clock
     private final int[] missed;
 
     private List<Partition> partitions = List.of();
@@ -43,7 +43,7 @@ public class Prober extends Actor {
     private Timer[] replicaTimers = {};
     private long[] replicaAsked = {};
 
-    private final Map<Long, Errand> errands = new HashMap<>(); // has no order
+    private final Map<Long, Errand> errands = new HashMap<>(); // never iterated
     private long lastErrand;
 
     /// A pending probe on behalf of another watcher.
@@ -321,7 +321,7 @@ public class Prober extends Actor {
     /// Probes a shard on behalf of another watcher.
     @NonEvent
     void askFor(Message.SecondOpinion order) {
-        long number = --lastErrand; // its own questions have numbers above 0
+        long number = --lastErrand; // own probes have positive numbers
         var partition = partitions.get(order.partition().rank());
         errands.put(
                 number,

@@ -30,7 +30,7 @@ public interface Tolerance {
     /// is suspected despite that sign.
     long suspicion();
 
-    /// The silence after which the shard is declared failed; at least [#suspicion].
+    /// The silence after which the shard is declared failed; at least [#suspicion()].
     long failure();
 
     /// Whether the rule is stateful. A stateless one is shared by all shards.

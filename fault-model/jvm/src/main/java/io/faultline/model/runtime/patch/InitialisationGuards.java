@@ -49,8 +49,8 @@ import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/// Rewrites a class so that it can be initialised again for each process that uses it. See
-/// `java.lang.ClassGuards`.
+/// Rewrites an application class so that its static initialiser can run again for each simulated
+/// process, which lets runs reuse loaded classes. See `java.lang.ClassGuards`.
 ///
 /// Each instruction that initialises a class (JVMS 5.5) gets a guard in front of it. The static
 /// initialiser keeps its name, but returns at once when the JVM calls it. No member is added, so

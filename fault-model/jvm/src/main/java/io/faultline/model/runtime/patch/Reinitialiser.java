@@ -17,8 +17,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Adds a method to a JDK class that initialises its [per-process fields][PerProcessStatics], once
-/// in each process.
+/// Adds a method to a JDK class that initialises the [static fields][PerProcessStatics] of which
+/// each simulated process has a private copy, once per process.
 ///
 /// The method is a copy of the static initialiser, reduced to the statements that use those fields.
 /// The other statements, which register native methods or shared secrets, run once per JVM.
