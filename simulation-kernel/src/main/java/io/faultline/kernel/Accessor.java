@@ -34,7 +34,7 @@ public final class Accessor {
 
     private final String name;
     private final Method method;
-    private final Integer usual; // null if nothing is
+    private final Integer usual; // null without @Usually
     private final boolean isNumber;
 
     // A benign race: the lambdas are stateless, so a thread may see them late or not at all.

@@ -17,7 +17,7 @@ final class CarriedCoroutine implements Coroutine {
     }
 
     @Override
-    @SuppressWarnings("PMD.UnusedAssignment") // Others read it in between.
+    @SuppressWarnings("PMD.UnusedAssignment") // Other threads read it in between.
     public void resume() {
         if (thread != null) {
             carriers.lend(thread);

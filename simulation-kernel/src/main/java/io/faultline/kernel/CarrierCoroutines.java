@@ -31,7 +31,7 @@ final class CarrierCoroutines implements Coroutines {
     }
 
     /// Unwinds a former driver thread once its pinned coroutine has released it.
-    @SuppressWarnings("PMD.DoNotExtendJavaLangError") // Who catches exceptions must not catch it.
+    @SuppressWarnings("PMD.DoNotExtendJavaLangError") // Must bypass catch (Exception).
     private static final class Replaced extends Error {
         @Serial private static final long serialVersionUID = 1;
 

@@ -27,7 +27,7 @@ final class Patience {
                 } catch (TimeoutException e) {
                     whenSlow.run();
                 } catch (InterruptedException e) {
-                    interrupted = true; // It is for the thread that runs the simulation, and later.
+                    interrupted = true; // Restored when the wait ends.
                 }
             }
         } catch (ExecutionException e) {

@@ -86,7 +86,7 @@ final class Reruns implements AutoCloseable {
         synchronized (this) {
             giveUp();
             last = newest;
-            newest = Thread.currentThread(); // which begins none
+            newest = Thread.currentThread(); // so that no run thread is the newest
         }
         await(last);
     }

@@ -36,7 +36,7 @@ final class JobMain {
     /// @param isLast whether the JVM should get no more jobs
     record Done(Object what, boolean isThrown, boolean isLast) {
 
-        @SuppressWarnings("unchecked") // The other side knows what it has asked for.
+        @SuppressWarnings("unchecked") // The parent knows the result type of its job.
         <T> T value() {
             if (isThrown) {
                 throw (RuntimeException) what;
@@ -52,7 +52,7 @@ final class JobMain {
     public static void main(String[] args) throws IOException, InterruptedException {
         var out = new FileOutputStream(FileDescriptor.out);
         System.setOut(
-                System.err); // Whatever else is printed here must not get between the answers.
+                System.err); // Other output must not corrupt the stream of results.
         var answers = Wire.to(new BufferedOutputStream(out));
         answers.flush();
         // Ctrl-C and timeout(1) signal a whole process group. The parent JVM interrupts the job,
@@ -82,7 +82,7 @@ final class JobMain {
         } catch (RuntimeException | Error e) {
             done = new Done(Wire.sendable(e), true, true);
         }
-        synchronized (this) { // after which nothing is said of its progress
+        synchronized (this) { // No progress may be sent after the result.
             running = null;
             answers.send(Finished.NOW);
             answers.send(done);
@@ -134,7 +134,7 @@ final class JobMain {
                 answers.send(running.progress());
             }
         } catch (IOException e) {
-            System.exit(0); // The other side has ended.
+            System.exit(0); // The parent has exited.
         }
     }
 }

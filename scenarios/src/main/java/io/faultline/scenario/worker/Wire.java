@@ -53,7 +53,7 @@ final class Wire {
         /// Writes a value and flushes it.
         synchronized void send(Object value) throws IOException {
             writeObject(value);
-            reset(); // what was sent need not be kept
+            reset(); // Drops the references to the sent objects.
             flush();
         }
 

@@ -188,13 +188,13 @@ public final class Task<T> {
         @Override
         protected void run() throws Throwable {
             if (over) {
-                return; // It was called off.
+                return; // The task was cancelled.
             }
             running = place.runningEvent();
             T made;
             try {
                 made = code.call();
-                place.arrive("Task.end"); // What the code has slept ahead counts.
+                place.arrive("Task.end"); // Catch up with the local clock of the code.
             } catch (Throwable failure) {
                 if (end(null, failure)) {
                     return;

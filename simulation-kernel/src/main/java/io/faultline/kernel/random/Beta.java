@@ -40,7 +40,7 @@ public record Beta(double alpha, double beta, double lo, double hi) implements D
     /// [Triangular], with less mass near the bounds.
     /// The mean is `(lo + 4 * mode + hi) / 6`.
     public static Beta pert(double lo, double mode, double hi) {
-        var triangle = new Triangular(lo, mode, hi); // It has the same conditions.
+        var triangle = new Triangular(lo, mode, hi); // Validates the arguments.
         double below = (triangle.mode() - lo) / (hi - lo);
         return new Beta(1 + 4 * below, 1 + 4 * (1 - below), lo, hi);
     }

@@ -7,7 +7,7 @@ package io.faultline.kernel.random;
 /// very close to a rounding boundary.
 final class QuickLogarithm {
 
-    /// The maximum absolute error, relative to both the exact logarithm and [StrictMath]'s result.
+    /// The maximum absolute difference from the exact logarithm, and from that of [StrictMath].
     static final double ERROR = 1e-13;
 
     private static final int BITS = 7;
