@@ -14,6 +14,7 @@ import picocli.AutoComplete.GenerateCompletion;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -42,6 +43,7 @@ import java.util.stream.Stream;
         versionProvider = Version.class,
         mixinStandardHelpOptions = true,
         subcommands = {
+            InitCommand.class,
             RunCommand.class,
             SearchCommand.class,
             ReplayCommand.class,
@@ -64,7 +66,6 @@ import java.util.stream.Stream;
             MuseumCommand.class,
             DoctorCommand.class,
             VersionCommand.class,
-            InitCommand.class,
             HelpCommand.class
         },
         exitCodeListHeading = "%nExit codes:%n",
@@ -156,6 +157,9 @@ public final class Main implements Runnable {
     /// All commands and their options.
     public static CommandLine commands() {
         var commandLine = new CommandLine(new Main());
+        var sections = commandLine.getHelpSectionMap();
+        sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, _ -> "");
+        sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroup::commandList);
         commandLine.addSubcommand("completion", new GenerateCompletion());
         commandLine
                 .getSubcommands()

@@ -254,6 +254,21 @@ class CommandLineTest {
         assertThat(Cli.run("version").out()).startsWith("faultline ");
     }
 
+    @Test
+    void helpListsEveryCommandOnceUnderItsTaskWithInitFirst() {
+        var help = Cli.run("help").out();
+        var list = help.substring(help.indexOf("Write a scenario:"), help.indexOf("Exit codes:"));
+        var names =
+                list.lines()
+                        .filter(line -> line.matches("  \\w.*"))
+                        .map(line -> line.strip().split(" ")[0])
+                        .toList();
+        assertThat(names)
+                .startsWith("init")
+                .containsExactlyInAnyOrderElementsOf(Main.commands().getSubcommands().keySet());
+        assertThat(list).containsSubsequence("Understand a failure:", "explain", "Compare and tune:");
+    }
+
     /// Only the command that is named is there when it runs, and nobody is to notice.
     @Test
     void aCommandHelpsAsItDoesAmongAllOthers() {
