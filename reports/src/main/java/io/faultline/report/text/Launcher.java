@@ -23,10 +23,10 @@ public final class Launcher {
     /// Rewrites a command that begins with `./faultline` to work from a directory.
     public static String in(Path folder, String command) throws IOException {
         var home = System.getProperty(HOME);
-        if (home == null || !command.startsWith(AT_HOME + " ")) {
+        var name = System.getProperty(COMMAND);
+        if (home == null && name == null || !command.startsWith(AT_HOME + " ")) {
             return command;
         }
-        var name = System.getProperty(COMMAND);
         if (name != null) {
             return name + command.substring(AT_HOME.length());
         }

@@ -44,20 +44,21 @@ record SeedRun(Path file, long seed, Path results) {
         }
     }
 
-    /// The user's repository has no `./faultline`, so commands name the installed launcher.
-    private String failure(String output) {
+    /// The user's project has no `./faultline`, so commands start with a [TestLauncher].
+    private String failure(String output) throws IOException {
+        var launcher = TestLauncher.write(results);
         var text =
                 "seed %s of %s: %s\n"
                         .formatted(
                                 seed,
                                 file,
-                                output.strip().replace(": ./faultline ", ": faultline "));
+                                output.strip().replace(": ./faultline ", ": " + launcher + " "));
         var directory = results.toAbsolutePath();
         var report = directory.resolve("report.html");
         return Files.exists(report)
                 ? text
-                        + "report: %s\nreplay: faultline replay %s"
-                                .formatted(report.toUri(), ShellWords.quoted(directory.toString()))
+                        + "report: %s\nreplay: %s replay %s"
+                                .formatted(report.toUri(), launcher, ShellWords.quoted(directory.toString()))
                 : text;
     }
 }

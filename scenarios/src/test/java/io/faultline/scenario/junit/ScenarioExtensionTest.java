@@ -3,18 +3,16 @@ package io.faultline.scenario.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
-import io.faultline.scenario.cli.Main;
-
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Events;
 
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -71,16 +69,27 @@ class ScenarioExtensionTest {
     }
 
     @Test
-    void aFailureNamesTheSeedTheWitnessTheReportAndACommandThatReplaysIt() {
+    void aFailureNamesTheSeedTheWitnessTheReportAndACommandThatReplaysIt(@TempDir Path elsewhere) throws Exception {
         var message = failures(test("violated").execute().testEvents()).getFirst();
         assertThat(message)
                 .startsWith("seed 7 of " + FILES + "violated.yaml: VIOLATED")
                 .contains("node-crashed", "1.000s");
         var lines = message.lines().toList().reversed();
         assertThat(Path.of(URI.create(lines.get(1).replace("report: ", "")))).isNotEmptyFile();
-        var results = lines.getFirst().replace("replay: faultline replay ", "").replace("'", "");
-        var silent = new PrintWriter(Writer.nullWriter());
-        assertThat(Main.run(silent, silent, "replay", results)).isEqualTo(1);
+        assertThat(violation(message, "replay: ", elsewhere)).contains("1.000s", "crash");
+        var rerun = violation(message, "reproduce: ", elsewhere);
+        assertThat(rerun).contains("VIOLATED", "seed 7", "faultline.args").doesNotContain("./faultline");
+    }
+
+    /// Runs the command after a label in a shell without `faultline`, and returns its output.
+    private static String violation(String message, String label, Path directory) throws Exception {
+        var line = message.lines().filter(it -> it.startsWith(label)).findFirst().orElseThrow();
+        var shell = new ProcessBuilder("/bin/sh", "-c", line.substring(label.length()));
+        shell.environment().put("PATH", directory.toString());
+        var process = shell.directory(directory.toFile()).redirectErrorStream(true).start();
+        var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isEqualTo(1);
+        return output;
     }
 
     @Test
