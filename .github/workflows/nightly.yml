@@ -13,10 +13,13 @@ jobs:
     runs-on: ubuntu-latest
     outputs:
       names: ${{ steps.list.outputs.names }}
+      profiles: ${{ steps.list.outputs.profiles }}
     steps:
       - uses: actions/checkout@v5
       - id: list
-        run: echo "names=$(jq --raw-input --null-input --compact-output '[inputs]' .ci/parts)" >>"$GITHUB_OUTPUT"
+        run: |
+          echo "names=$(jq --raw-input --null-input --compact-output '[inputs]' .ci/parts)" >>"$GITHUB_OUTPUT"
+          echo "profiles=$(jq --raw-input --null-input --compact-output '[inputs | split(" ")[0]]' .ci/profiles)" >>"$GITHUB_OUTPUT"
 
   validation:
     needs: parts
@@ -47,20 +50,13 @@ jobs:
 
   profiles:
     name: profile (${{ matrix.profile }})
+    needs: parts
     runs-on: ubuntu-latest
     timeout-minutes: 45
     strategy:
       fail-fast: false
       matrix:
-        include:
-          - profile: spark
-            arguments: -pl scenarios/spark -am verify
-          - profile: xgboost
-            arguments: -pl scenarios/xgboost -am verify
-          - profile: benchmarks
-            arguments: -pl simulation-kernel/benchmarks,scenarios/benchmarks -am verify -Dbenchmarks=--quick
-          - profile: javadoc
-            arguments: package -DskipTests
+        profile: ${{ fromJSON(needs.parts.outputs.profiles) }}
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
@@ -69,4 +65,6 @@ jobs:
           java-version: 25
           check-latest: true
           cache: maven
-      - run: ./mvnw -B -P${{ matrix.profile }} ${{ matrix.arguments }}
+      - run: ./mvnw -B -P$(grep "^$PROFILE " .ci/profiles)
+        env:
+          PROFILE: ${{ matrix.profile }}

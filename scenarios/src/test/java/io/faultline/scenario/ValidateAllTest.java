@@ -1,0 +1,86 @@
+package io.faultline.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/// Runs `.ci/validate-all` in a small repository whose steps only record their calls.
+@EnabledOnOs(OS.LINUX)
+class ValidateAllTest {
+
+    private static final String COMMIT =
+            "git -c user.name=test -c user.email=test@example.org -c commit.gpgsign=false commit -q --allow-empty -m test";
+
+    @TempDir private Path repository;
+
+    private record Outcome(int code, String output) {}
+
+    @BeforeEach
+    void createRepository() throws Exception {
+        var ci = Files.createDirectories(repository.resolve(".ci"));
+        Files.createDirectories(repository.resolve("target"));
+        Files.copy(Path.of("../.ci/validate-all"), ci.resolve("validate-all"));
+        Files.writeString(ci.resolve("parts"), "soak\nswarm\n");
+        Files.writeString(ci.resolve("profiles"), "javadoc package\n");
+        Files.writeString(repository.resolve(".gitignore"), "target\n");
+        for (var script : List.of(".ci/run", ".ci/validate", "mvnw")) {
+            Files.writeString(
+                    repository.resolve(script),
+                    "#!/bin/sh\necho $0 $* >>target/calls\n[ ! -e \"target/fail-$1\" ]\n");
+        }
+        assertThat(shell("chmod +x mvnw .ci/* && git init -q && git add . && " + COMMIT).code()).isZero();
+    }
+
+    private Outcome shell(String command) throws Exception {
+        var builder = new ProcessBuilder("sh", "-c", command).directory(repository.toFile());
+        builder.environment().keySet().removeIf(name -> name.startsWith("GIT_"));
+        var process = builder.redirectErrorStream(true).start();
+        var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return new Outcome(process.waitFor(), output);
+    }
+
+    private List<String> calls() throws Exception {
+        return Files.readAllLines(repository.resolve("target/calls"));
+    }
+
+    @Test
+    void aFailedStepDoesNotStopTheOthersAndIsTheOnlyOneThatIsRepeated() throws Exception {
+        var first = shell("touch target/fail-soak; .ci/validate-all");
+        assertThat(first.code()).isEqualTo(1);
+        assertThat(first.output())
+                .containsPattern("`soak` \\| \\w{12} \\| failed \\| \\d+\\.\\d")
+                .containsPattern("`javadoc` \\| \\w{12} \\| passed");
+        assertThat(shell("rm target/fail-soak; .ci/validate-all").code()).isZero();
+        assertThat(calls())
+                .containsExactly(
+                        ".ci/run",
+                        ".ci/validate soak --keep-going",
+                        ".ci/validate swarm --keep-going",
+                        "./mvnw -B -Pjavadoc package",
+                        ".ci/validate soak --keep-going");
+    }
+
+    @Test
+    void resultsOfAnotherCommitDoNotCount() throws Exception {
+        assertThat(shell(".ci/validate-all").code()).isZero();
+        var table = shell(COMMIT + "; .ci/validate-all --table");
+        assertThat(table.code()).isEqualTo(1);
+        assertThat(table.output()).contains("not run").doesNotContain("passed");
+    }
+
+    @Test
+    void uncommittedChangesAndUnknownStepsAreRefused() throws Exception {
+        assertThat(shell(".ci/validate-all sock").code()).isEqualTo(64);
+        assertThat(shell("touch new-file; .ci/validate-all").code()).isEqualTo(65);
+        assertThat(repository.resolve("target/calls")).doesNotExist();
+    }
+}
