@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 
 import javax.tools.ToolProvider;
 
-/// Build step that compiles the classes Faultline adds to `java.base`:
-/// `java --class-path target/classes src/jdk/Compile.java target`.
+/// Build step that compiles the classes Faultline adds to `java.base`: `java --class-path
+/// target/classes src/jdk/Compile.java target`.
 ///
 /// They are compiled against copies of the JDK's classes with `private` and `final` removed, and
 /// written to `classes/java.base` with a list of their names. The step then builds a patched JDK

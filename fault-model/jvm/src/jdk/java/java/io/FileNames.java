@@ -2,11 +2,11 @@ package java.io;
 
 import io.faultline.jdk.Disk.SyncMode;
 import io.faultline.jdk.Errno;
-import io.faultline.jdk.Folder;
+import io.faultline.jdk.HostFileSystem;
 import io.faultline.jdk.InPlaceOf;
 import io.faultline.jdk.Platform;
 
-import sun.nio.ch.OwnDisk;
+import sun.nio.ch.ProcessDisk;
 import sun.nio.fs.EntryCalls;
 import sun.nio.fs.FolderWatch;
 
@@ -18,7 +18,8 @@ import java.util.Objects;
 /// Confines a simulated program's `java.io` file operations to its host's private directory tree.
 ///
 /// The methods replace the JDK's calls that take a path. They translate it through the host's
-/// [Folder], deny writes outside the host's own files, and report changes to the simulated disk.
+/// [HostFileSystem], deny writes outside the host's own files, and report changes to the simulated
+/// disk.
 public final class FileNames {
 
     /// The total and free space that every simulated file system reports.
@@ -27,7 +28,7 @@ public final class FileNames {
     private FileNames() {}
 
     /// Returns the calling program's file tree; null outside a simulation, or if it has none.
-    private static Folder folder() {
+    private static HostFileSystem folder() {
         var jvm = ProgramThreads.jvm();
         return jvm == null ? null : jvm.folder();
     }
@@ -121,7 +122,7 @@ public final class FileNames {
     /// Notifies the disk and watch services if a call has changed the attributes of a file.
     private static boolean modified(File real, boolean hasSucceeded) {
         if (hasSucceeded) {
-            OwnDisk.attributesChanged(real.getPath());
+            ProcessDisk.attributesChanged(real.getPath());
         }
         return hasSucceeded;
     }
@@ -155,7 +156,7 @@ public final class FileNames {
         if (parent == null || file.exists()) {
             return folder.seen(system.canonicalize(path));
         }
-        if (folder.real(parent).equals(Folder.LOOP)) {
+        if (folder.real(parent).equals(HostFileSystem.LOOP)) {
             throw new IOException("Too many levels of symbolic links");
         }
         var directory = canonicalize(system, parent);
@@ -201,7 +202,7 @@ public final class FileNames {
         if (folder() == null) {
             return system.getSpace0(file, kind);
         }
-        return kind == FileSystem.SPACE_TOTAL || OwnDisk.hasRoom() ? SPACE : 0;
+        return kind == FileSystem.SPACE_TOTAL || ProcessDisk.hasRoom() ? SPACE : 0;
     }
 
     @InPlaceOf(FileInputStream.class)
@@ -214,7 +215,7 @@ public final class FileNames {
         var real = StandardInput.isOne(name) ? "/dev/null" : folder.real(name);
         try {
             stream.open0(real);
-            OwnDisk.opened(stream.fd, real);
+            ProcessDisk.opened(stream.fd, real);
         } catch (FileNotFoundException e) {
             throw seen(e, real, name);
         }
@@ -228,10 +229,10 @@ public final class FileNames {
             stream.open0(name, append);
             return;
         }
-        var disk = OwnDisk.here();
+        var disk = ProcessDisk.here();
         boolean isDiscarded =
                 disk == null ? StandardOutputs.isOne(name) : name.equals(Platform.SDK_DEVICE);
-        var real = isDiscarded ? Folder.NULL_DEVICE : folder.real(name);
+        var real = isDiscarded ? HostFileSystem.NULL_DEVICE : folder.real(name);
         refuse(folder, real, name);
         try {
             if (disk == null || append) {
@@ -251,7 +252,7 @@ public final class FileNames {
     }
 
     /// The disk must see the old content, so a first descriptor creates or empties the file.
-    private static void openEmptied(FileOutputStream stream, String real, OwnDisk disk)
+    private static void openEmptied(FileOutputStream stream, String real, ProcessDisk disk)
             throws FileNotFoundException {
         disk.beforeEmptying(real);
         EntryCalls.create(
@@ -298,7 +299,7 @@ public final class FileNames {
                 opened(file.fd, real, syncMode(mode));
             } else {
                 file.open0(real, mode);
-                OwnDisk.opened(file.fd, real);
+                ProcessDisk.opened(file.fd, real);
             }
         } catch (FileNotFoundException e) {
             throw seen(e, real, name);
@@ -315,8 +316,8 @@ public final class FileNames {
 
     /// Registers a file opened for writing. A process may have files, such as jars, but no disk.
     private static void opened(FileDescriptor file, String real, SyncMode mode) {
-        OwnDisk.opened(file, real);
-        var disk = OwnDisk.here();
+        ProcessDisk.opened(file, real);
+        var disk = ProcessDisk.here();
         if (disk != null) {
             disk.openedForWriting(file, mode);
         }
@@ -327,7 +328,7 @@ public final class FileNames {
         return folder() == null ? system.newWatchService() : FolderWatch.of(system);
     }
 
-    private static void refuse(Folder folder, String real, String name)
+    private static void refuse(HostFileSystem folder, String real, String name)
             throws FileNotFoundException {
         if (!folder.isWritable(real)) {
             throw new FileNotFoundException(name + " (" + Errno.text(Errno.EACCES) + ")");

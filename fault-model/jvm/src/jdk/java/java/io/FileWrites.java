@@ -4,7 +4,7 @@ import io.faultline.jdk.Disk.SyncMode;
 import io.faultline.jdk.InPlaceOf;
 
 import sun.nio.ch.Devices;
-import sun.nio.ch.OwnDisk;
+import sun.nio.ch.ProcessDisk;
 
 /// Routes a simulated program's `RandomAccessFile` reads, writes and truncations, and
 /// `FileDescriptor.sync` (fsync), through its host's simulated disk.
@@ -14,20 +14,20 @@ public final class FileWrites {
 
     @InPlaceOf(RandomAccessFile.class)
     public static int read0(RandomAccessFile file) throws IOException {
-        OwnDisk.beforeReading(file.fd);
+        ProcessDisk.beforeReading(file.fd);
         return Devices.read(file.fd, file.read0());
     }
 
     @InPlaceOf(RandomAccessFile.class)
     public static int readBytes0(RandomAccessFile file, byte[] to, int from, int length)
             throws IOException {
-        OwnDisk.beforeReading(file.fd);
+        ProcessDisk.beforeReading(file.fd);
         return Devices.read(file.fd, to, from, file.readBytes0(to, from, length));
     }
 
     @InPlaceOf(RandomAccessFile.class)
     public static void write0(RandomAccessFile file, int one) throws IOException {
-        OwnDisk.write(
+        ProcessDisk.write(
                 file.fd,
                 1,
                 _ -> {
@@ -42,7 +42,7 @@ public final class FileWrites {
     @InPlaceOf(RandomAccessFile.class)
     public static void writeBytes0(RandomAccessFile file, byte[] bytes, int from, int length)
             throws IOException {
-        OwnDisk.writeFully(
+        ProcessDisk.writeFully(
                 file.fd, bytes, from, length, (at, count) -> file.writeBytes0(bytes, at, count));
         if (Devices.isOutput(file.fd)) {
             Devices.print(file.fd, bytes, from, length);
@@ -51,7 +51,7 @@ public final class FileWrites {
 
     @InPlaceOf(RandomAccessFile.class)
     public static void setLength0(RandomAccessFile file, long length) throws IOException {
-        OwnDisk.resize(
+        ProcessDisk.resize(
                 file.fd,
                 length,
                 _ -> {
@@ -62,7 +62,7 @@ public final class FileWrites {
 
     @InPlaceOf(FileDescriptor.class)
     public static void sync0(FileDescriptor file) throws SyncFailedException {
-        var disk = OwnDisk.here();
+        var disk = ProcessDisk.here();
         if (disk == null) {
             file.sync0();
             return;

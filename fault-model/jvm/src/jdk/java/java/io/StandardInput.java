@@ -3,7 +3,7 @@ package java.io;
 import io.faultline.jdk.InPlaceOf;
 
 import sun.nio.ch.Devices;
-import sun.nio.ch.OwnDisk;
+import sun.nio.ch.ProcessDisk;
 
 /// Replaces `FileInputStream` reads in simulated programs. Standard input is always at end of file;
 /// reads of other files go through the host's simulated disk and devices.
@@ -27,7 +27,7 @@ public final class StandardInput {
         if (isMeant(stream)) {
             return -1;
         }
-        OwnDisk.beforeReading(stream.fd);
+        ProcessDisk.beforeReading(stream.fd);
         return Devices.read(stream.fd, stream.read0());
     }
 
@@ -37,7 +37,7 @@ public final class StandardInput {
         if (isMeant(stream)) {
             return -1;
         }
-        OwnDisk.beforeReading(stream.fd);
+        ProcessDisk.beforeReading(stream.fd);
         return Devices.read(stream.fd, to, from, stream.readBytes(to, from, length));
     }
 

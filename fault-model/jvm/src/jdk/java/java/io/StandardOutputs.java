@@ -5,7 +5,7 @@ import io.faultline.jdk.Platform;
 import io.faultline.jdk.SimulatedJvm;
 
 import sun.nio.ch.Devices;
-import sun.nio.ch.OwnDisk;
+import sun.nio.ch.ProcessDisk;
 
 import java.util.Arrays;
 
@@ -53,7 +53,7 @@ public final class StandardOutputs {
     public static void write(FileOutputStream stream, int one, boolean append) throws IOException {
         var writer = writer(stream);
         if (writer == null) {
-            OwnDisk.write(
+            ProcessDisk.write(
                     stream.fd,
                     1,
                     _ -> {
@@ -72,7 +72,7 @@ public final class StandardOutputs {
             throws IOException {
         var writer = writer(stream);
         if (writer == null) {
-            OwnDisk.writeFully(
+            ProcessDisk.writeFully(
                     stream.fd,
                     bytes,
                     from,

@@ -1,7 +1,7 @@
 package java.lang;
 
-import io.faultline.jdk.ClassChanges;
 import io.faultline.jdk.InPlaceOf;
+import io.faultline.jdk.InstrumentingLoader;
 
 import jdk.internal.vm.annotation.Hidden;
 
@@ -45,7 +45,7 @@ public final class ClassDefinitions {
             agents.defined(type);
             return type;
         }
-        if (!(loader instanceof ClassChanges own && own.isRewritten(bytes))) {
+        if (!(loader instanceof InstrumentingLoader own && own.isRewritten(bytes))) {
             code = changes.apply(code);
         }
         return GuardedDefinitions.define(loader, name, code, 0, code.length, domain, source);
@@ -141,9 +141,9 @@ public final class ClassDefinitions {
     }
 
     /// Returns null outside a program, or if all processes share the loader.
-    private static ClassChanges changesFor(ClassLoader loader) {
+    private static InstrumentingLoader changesFor(ClassLoader loader) {
         var jvm = ProgramAgents.isOfJvm(loader) ? null : ProgramThreads.jvm();
-        return jvm != null && jvm.loader() instanceof ClassChanges changes ? changes : null;
+        return jvm != null && jvm.loader() instanceof InstrumentingLoader changes ? changes : null;
     }
 
     /// The JVM reports invalid arguments.

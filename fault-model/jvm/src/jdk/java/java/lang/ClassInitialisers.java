@@ -23,7 +23,7 @@ public final class ClassInitialisers {
     @Hidden
     public static void begin(Class<?> type) {
         if (ProgramThreads.isHere()) {
-            var gate = new Gate();
+            var gate = new OwnedLatch();
             gate.setOwner(Thread.currentThread());
             type.faultlineInitialiser = gate;
             PinnedMonitors.pin();
@@ -33,7 +33,7 @@ public final class ClassInitialisers {
     /// Ends each static initialiser of a program, whether it returns or throws.
     @Hidden
     public static void end(Class<?> type) {
-        if (type.faultlineInitialiser instanceof Gate gate) {
+        if (type.faultlineInitialiser instanceof OwnedLatch gate) {
             type.faultlineInitialiser = null;
             PinnedMonitors.unpin();
             gate.open();
@@ -62,14 +62,14 @@ public final class ClassInitialisers {
     @Hidden
     @DontInline
     private static void awaitRunning(Class<?> type) {
-        while (ProgramThreads.isHere() && runningFor(type) instanceof Gate gate) {
+        while (ProgramThreads.isHere() && runningFor(type) instanceof OwnedLatch gate) {
             gate.await(null);
         }
     }
 
     /// Returns the initialiser on another thread that a use of the class must wait for, or null.
-    private static Gate runningFor(Class<?> type) {
-        if (type.faultlineInitialiser instanceof Gate gate) {
+    private static OwnedLatch runningFor(Class<?> type) {
+        if (type.faultlineInitialiser instanceof OwnedLatch gate) {
             return gate.owner() == Thread.currentThread() ? null : gate;
         }
         if (ProgramAgents.isOfJvm(type.getClassLoader())
@@ -83,7 +83,7 @@ public final class ClassInitialisers {
     }
 
     /// A class initialises those of its interfaces that have instance methods with code.
-    private static Gate runningForInterfaces(Class<?> type) {
+    private static OwnedLatch runningForInterfaces(Class<?> type) {
         for (var implemented : type.getInterfaces0()) {
             var gate = runningFor(implemented);
             if (gate == null || !hasInstanceCode(implemented)) {

@@ -3,7 +3,7 @@ package java.lang;
 import jdk.internal.misc.Unsafe;
 
 import java.lang.reflect.GenericArrayType;
-import java.lang.reflect.Opened;
+import java.lang.reflect.JdkReflection;
 import java.lang.reflect.ParameterizedType;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -54,13 +54,13 @@ final class JdkClassCaches {
         for (var path : FINDERS) {
             var cache = read(path);
             if (cache != null) {
-                Opened.callOn(cache, cache.getClass().getSuperclass(), "clear");
+                JdkReflection.callOn(cache, cache.getClass().getSuperclass(), "clear");
             }
         }
         var beans = initialised("com.sun.beans.introspect.ClassInfo");
         if (beans != null) {
             for (var type : new ArrayList<>(loader.classes)) {
-                Opened.call(beans, "remove", type);
+                JdkReflection.call(beans, "remove", type);
             }
         }
     }

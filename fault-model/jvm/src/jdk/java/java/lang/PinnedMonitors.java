@@ -51,7 +51,7 @@ public final class PinnedMonitors {
     static boolean awaitFree(Object monitor) {
         boolean hasWaited = false;
         while (ProgramThreads.isHere() && MonitorOwners.isHeldByOther(monitor)) {
-            var passed = new Gate();
+            var passed = new OwnedLatch();
             passed.setOwner(start(new Entrant(monitor, passed)));
             passed.await(null);
             hasWaited = true;
@@ -59,7 +59,7 @@ public final class PinnedMonitors {
         return hasWaited;
     }
 
-    private record Entrant(Object monitor, Gate passed) implements Runnable {
+    private record Entrant(Object monitor, OwnedLatch passed) implements Runnable {
         @Override
         public void run() {
             synchronized (monitor) {
@@ -119,7 +119,7 @@ public final class PinnedMonitors {
         private final Object monitor;
         private final long millis;
         private final long ownerId;
-        private final Gate done = new Gate();
+        private final OwnedLatch done = new OwnedLatch();
         private InterruptedException interruption;
         private boolean isInterruptPending;
 

@@ -1,8 +1,8 @@
 package java.lang;
 
 import io.faultline.jdk.Agents;
-import io.faultline.jdk.ClassChanges;
 import io.faultline.jdk.InPlaceOf;
+import io.faultline.jdk.InstrumentingLoader;
 import io.faultline.jdk.TimeSlice;
 
 import jdk.internal.loader.BootLoader;
@@ -39,7 +39,7 @@ public final class ProgramAgents implements Agents.Internals {
             ClassLoader loader, String name, ProtectionDomain domain, byte[] original) {
         int slice = TimeSlice.suspend();
         try {
-            var changes = (ClassChanges) ProgramThreads.jvm().loader();
+            var changes = (InstrumentingLoader) ProgramThreads.jvm().loader();
             return changes.apply(here().transform(loader, name, domain, original));
         } finally {
             TimeSlice.resume(slice);

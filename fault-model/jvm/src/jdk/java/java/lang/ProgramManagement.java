@@ -7,7 +7,7 @@ import jdk.internal.misc.Unsafe;
 import jdk.internal.vm.Monitors;
 
 import java.lang.reflect.Array;
-import java.lang.reflect.Opened;
+import java.lang.reflect.JdkReflection;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -74,8 +74,8 @@ public final class ProgramManagement {
 
     private static Object info(Thread thread, int depth) {
         var trace = thread.getStackTrace();
-        return Opened.make(
-                Opened.type("java.lang.management.ThreadInfo"),
+        return JdkReflection.make(
+                JdkReflection.type("java.lang.management.ThreadInfo"),
                 thread,
                 status(thread.getState()),
                 null,
@@ -111,7 +111,9 @@ public final class ProgramManagement {
         if (all == null) {
             all = Arrays.stream(getThreads()).mapToLong(ProgramThreads::threadId).toArray();
         }
-        var infos = Array.newInstance(Opened.type("java.lang.management.ThreadInfo"), all.length);
+        var infos =
+                Array.newInstance(
+                        JdkReflection.type("java.lang.management.ThreadInfo"), all.length);
         getThreadInfo1(all, depth, infos);
         return infos;
     }

@@ -1,10 +1,10 @@
 package java.lang;
 
-import io.faultline.jdk.ClassChanges;
 import io.faultline.jdk.InPlaceOf;
+import io.faultline.jdk.InstrumentingLoader;
 import io.faultline.jdk.Launch;
 
-import java.lang.reflect.Opened;
+import java.lang.reflect.JdkReflection;
 import java.util.Map;
 
 /// Answers a simulated program's queries about its own process, from `ProcessHandle` and the
@@ -20,7 +20,9 @@ public final class ProgramProcess {
     /// The launch settings of the calling process; null outside programs, and in an adapter.
     public static Launch launch() {
         var jvm = ProgramThreads.jvm();
-        return jvm != null && jvm.loader() instanceof ClassChanges loader ? loader.launch() : null;
+        return jvm != null && jvm.loader() instanceof InstrumentingLoader loader
+                ? loader.launch()
+                : null;
     }
 
     /// The seconds by which the calling process's start date is after the default one.
@@ -92,7 +94,7 @@ public final class ProgramProcess {
     @InPlaceOf(type = POOL, forPrograms = true)
     @InPlaceOf(type = POOL, member = "getPeakUsage0", forPrograms = true)
     public static Object getUsage0(Object pool) {
-        var name = (String) Opened.callOn(pool, "getName");
+        var name = (String) JdkReflection.callOn(pool, "getName");
         if (name.endsWith("Old Gen") || "Tenured Gen".equals(name)) {
             return getMemoryUsage0(null, true);
         }
@@ -101,7 +103,8 @@ public final class ProgramProcess {
 
     @InPlaceOf(type = POOL, forPrograms = true)
     public static Object getCollectionUsage0(Object pool) {
-        boolean isCollected = (Boolean) Opened.callOn(pool, "isCollectionUsageThresholdSupported");
+        boolean isCollected =
+                (Boolean) JdkReflection.callOn(pool, "isCollectionUsageThresholdSupported");
         return isCollected ? getUsage0(pool) : null;
     }
 
@@ -118,7 +121,7 @@ public final class ProgramProcess {
     }
 
     private static Object usage(long used, long committed, long max) {
-        return Opened.make(
-                Opened.type("java.lang.management.MemoryUsage"), 0L, used, committed, max);
+        return JdkReflection.make(
+                JdkReflection.type("java.lang.management.MemoryUsage"), 0L, used, committed, max);
     }
 }

@@ -1,9 +1,9 @@
 package java.lang;
 
-import io.faultline.jdk.ClassChanges;
 import io.faultline.jdk.ClassReuse;
 import io.faultline.jdk.ClassReuse.GuardedFile;
 import io.faultline.jdk.HashCodes;
+import io.faultline.jdk.InstrumentingLoader;
 
 import jdk.internal.vm.Monitors;
 
@@ -42,7 +42,7 @@ public final class ReusedLoader {
 
     /// Returns null unless this is the loader of a class path, and defines guarded classes.
     static ReusedLoader of(ClassLoader loader) {
-        if (!(loader instanceof ClassChanges changes) || !changes.isGuarded()) {
+        if (!(loader instanceof InstrumentingLoader changes) || !changes.isGuarded()) {
             return null;
         }
         if (loader.faultlineReuse == null) {
@@ -63,7 +63,7 @@ public final class ReusedLoader {
         if (ProgramAgents.isOfJvm(loader)) {
             return null;
         }
-        return loader instanceof ClassChanges ? of(loader) : here();
+        return loader instanceof InstrumentingLoader ? of(loader) : here();
     }
 
     static void invalidateRunHere() {

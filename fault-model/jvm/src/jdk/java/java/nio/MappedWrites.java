@@ -2,7 +2,7 @@ package java.nio;
 
 import io.faultline.jdk.InPlaceOf;
 
-import sun.nio.ch.OwnDisk;
+import sun.nio.ch.ProcessDisk;
 
 import java.io.FileDescriptor;
 import java.io.IOException;
@@ -14,7 +14,7 @@ public final class MappedWrites {
 
     @InPlaceOf(MappedMemoryUtils.class)
     public static void force0(FileDescriptor file, long address, long length) throws IOException {
-        var disk = OwnDisk.here();
+        var disk = ProcessDisk.here();
         if (disk == null) {
             MappedMemoryUtils.force0(file, address, length);
         } else {

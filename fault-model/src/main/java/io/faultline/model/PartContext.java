@@ -29,8 +29,8 @@ public interface PartContext {
     /// Registers a callback for the start of the run.
     void onStart(Runnable start);
 
-    /// Registers a callback that runs for each shard in rank order, after all
-    /// [start callbacks][#onStart]. It receives the delay until the shard starts, in nanoseconds.
+    /// Registers a callback that runs for each shard in rank order, after all [start
+    /// callbacks][#onStart]. It receives the delay until the shard starts, in nanoseconds.
     void onStartOfEach(ObjLongConsumer<PartitionId> start);
 
     /// Returns the system-wide instance of a type, creating it on first use.

@@ -18,7 +18,7 @@ import io.faultline.model.peer.Peers;
 import io.faultline.model.prediction.Prediction;
 import io.faultline.model.quorum.Census;
 import io.faultline.model.quorum.Quorum;
-import io.faultline.model.recovery.ControllerRules;
+import io.faultline.model.recovery.CoordinatorSettings;
 import io.faultline.model.recovery.RecoverySettings;
 import io.faultline.model.recovery.Whole;
 import io.faultline.model.replication.Replication;
@@ -141,8 +141,8 @@ public record Protocol(
     }
 
     /// By what rules controllers judge and recover.
-    public ControllerRules controllerRules() {
-        return new ControllerRules(suspicion, quorum, census, recovery, migration.isPresent());
+    public CoordinatorSettings controllerRules() {
+        return new CoordinatorSettings(suspicion, quorum, census, recovery, migration.isPresent());
     }
 
     private static void checkNames(String whose, Set<String> names) {

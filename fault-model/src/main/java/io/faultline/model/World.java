@@ -312,7 +312,7 @@ public final class World implements PartContext {
 
     /// Whether the program of a node plays a role that the scenario describes.
     public boolean plays(Node node, String role) {
-        return shared.get(Casting.class) instanceof Casting cast
+        return shared.get(RoleRegistry.class) instanceof RoleRegistry cast
                 && cast.isPlayed(role, node.id().name());
     }
 

@@ -26,7 +26,7 @@ class RepeatabilityTest {
 
     private static TestRun run(long seed) {
         var network =
-                Changed.in(
+                RecordCopier.in(
                         Settings.of(1).topology().network(),
                         "latency",
                         new Uniform(1e6, 5e6),

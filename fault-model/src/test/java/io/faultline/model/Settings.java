@@ -179,21 +179,21 @@ public record Settings(Topology topology, Protocol protocol) {
     ///
     /// @param changes names of components, each followed by its value
     public Settings topology(Object... changes) {
-        return new Settings(Changed.in(topology, changes), protocol);
+        return new Settings(RecordCopier.in(topology, changes), protocol);
     }
 
     /// Another protocol.
     ///
     /// @param changes names of components, each followed by its value
     public Settings protocol(Object... changes) {
-        return new Settings(topology, Changed.in(protocol, changes));
+        return new Settings(topology, RecordCopier.in(protocol, changes));
     }
 
     /// Other settings of recovery.
     ///
     /// @param changes names of components, each followed by its value
     public Settings recovery(Object... changes) {
-        return with(Changed.in(protocol.recovery(), changes));
+        return with(RecordCopier.in(protocol.recovery(), changes));
     }
 
     /// Partitions that go back to their checkpoints: one every 5 minutes, which takes no time.
@@ -219,7 +219,7 @@ public record Settings(Topology topology, Protocol protocol) {
                         Duration.ZERO,
                         Optional.empty(),
                         Optional.empty());
-        return new Restore(Changed.in(usual, changes), Duration.ofMinutes(5));
+        return new Restore(RecordCopier.in(usual, changes), Duration.ofMinutes(5));
     }
 
     /// Keys with three replicas each, for which nothing but scripts asks.
@@ -243,14 +243,14 @@ public record Settings(Topology topology, Protocol protocol) {
                         false,
                         Optional.empty(),
                         Optional.empty());
-        return Changed.in(usual, changes);
+        return RecordCopier.in(usual, changes);
     }
 
     /// Other settings of suspicion.
     ///
     /// @param changes names of components, each followed by its value
     public Settings suspicion(Object... changes) {
-        return with(Changed.in(protocol.suspicion(), changes));
+        return with(RecordCopier.in(protocol.suspicion(), changes));
     }
 
     /// Heartbeats every 500 ms, suspicion after 2 s, failure after 5 s, checks every 100 ms.
@@ -293,7 +293,7 @@ public record Settings(Topology topology, Protocol protocol) {
     ///
     /// @param changes names of components, each followed by its value
     public Settings barrier(Object... changes) {
-        return with(Changed.in(protocol.barrier().orElseThrow(), changes));
+        return with(RecordCopier.in(protocol.barrier().orElseThrow(), changes));
     }
 
     /// Operations that nodes serve one after another, and clients that give up.
@@ -322,7 +322,7 @@ public record Settings(Topology topology, Protocol protocol) {
 
     /// A model that does not observe its messages, for long runs.
     public ModelSettings withoutMessages() {
-        return Changed.in(model(), "observeMessages", false);
+        return RecordCopier.in(model(), "observeMessages", false);
     }
 
     public static Distribution millis(double millis) {

@@ -3,7 +3,7 @@ package io.faultline.report;
 import io.faultline.report.chart.ClusterCard;
 import io.faultline.report.chart.ClusterMap;
 import io.faultline.report.html.Html;
-import io.faultline.report.html.Instants;
+import io.faultline.report.html.TimestampFormat;
 import io.faultline.report.metric.Metric;
 import io.faultline.report.text.Quantity;
 
@@ -111,7 +111,7 @@ public final class CampaignHtml {
 
     /// Writes the cluster diagram of a system that has not run yet.
     public static void cluster(ClusterMap map, Html html) {
-        new ClusterCard(map, new Instants(false)).write(html);
+        new ClusterCard(map, new TimestampFormat(false)).write(html);
     }
 
     /// Writes a collapsed list of metric definitions.

@@ -6,7 +6,7 @@ import io.faultline.model.observation.Observed.HandlerPlaced;
 import io.faultline.model.observation.Observed.MessageDelivered;
 import io.faultline.model.observation.Observed.MessageDropped;
 import io.faultline.report.course.Authority;
-import io.faultline.report.metric.Quality;
+import io.faultline.report.metric.DetectorQuality;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -79,7 +79,7 @@ public record DetectorTable() implements Report {
 
     private static List<String> rows(String controller, Trace trace, long end) {
         var rows = new ArrayList<String>();
-        var pairs = Quality.of(trace, end);
+        var pairs = DetectorQuality.of(trace, end);
         pairs.forEach((partition, quality) -> {
             if (quality.hasChanged()) {
                 rows.add(row(controller, partition.toString(), quality, ""));
@@ -90,7 +90,7 @@ public record DetectorTable() implements Report {
                 row(
                         controller,
                         ALL,
-                        Quality.merge(pairs.values()),
+                        DetectorQuality.merge(pairs.values()),
                         isCounted ? Long.toString(messages(trace)) : ""));
         return rows;
     }
@@ -105,7 +105,7 @@ public record DetectorTable() implements Report {
     }
 
     private static String row(
-            String controller, String partition, Quality quality, String messages) {
+            String controller, String partition, DetectorQuality quality, String messages) {
         var detection = quality.detection();
         double up = quality.up();
         int begun = quality.begun();

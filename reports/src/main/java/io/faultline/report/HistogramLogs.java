@@ -32,7 +32,7 @@ public record HistogramLogs() implements Report {
     @Override
     public Path write(Result result, Path folder) throws IOException {
         var hist = Files.createDirectories(folder.resolve("hist"));
-        var names = new FileNames();
+        var names = new PortableFileNames();
         var percentiles = new PercentileTable();
         for (var latency : result.latencies().entrySet()) {
             if (!latency.getValue().isEmpty()) {

@@ -6,14 +6,14 @@ import io.faultline.report.chart.ClusterCard;
 import io.faultline.report.chart.ClusterMap;
 import io.faultline.report.chart.Figure;
 import io.faultline.report.chart.Figure.Legend;
-import io.faultline.report.chart.Timeline;
+import io.faultline.report.chart.TimelineData;
 import io.faultline.report.diagnosis.Certificate;
 import io.faultline.report.diagnosis.Certificate.Fact;
 import io.faultline.report.diagnosis.Finding;
 import io.faultline.report.diagnosis.Finding.Certainty;
 import io.faultline.report.html.Html;
-import io.faultline.report.html.Instants;
-import io.faultline.report.html.SharedClock;
+import io.faultline.report.html.SynchronizedTimelines;
+import io.faultline.report.html.TimestampFormat;
 import io.faultline.report.html.UPlot;
 import io.faultline.report.impact.ImpactWording;
 import io.faultline.report.text.Quantity;
@@ -59,8 +59,11 @@ public record HtmlReport() implements Report {
         return Html.page(
                 title,
                 Html.resource("report.css") + Html.resource("timeline.css") + UPlot.style(),
-                List.of(UPlot.script(), SharedClock.scriptOfOne(), Html.resource("report.js")),
-                Optional.of(Timeline.data(result, cluster)),
+                List.of(
+                        UPlot.script(),
+                        SynchronizedTimelines.scriptOfOne(),
+                        Html.resource("report.js")),
+                Optional.of(TimelineData.data(result, cluster)),
                 html -> fill(result, cluster, html));
     }
 
@@ -85,14 +88,14 @@ public record HtmlReport() implements Report {
             figure(figures.get(1), result, html);
         }
         figure(figures.get(2), result, html);
-        Measured.write(result, html);
+        MetricsSection.write(result, html);
         timeline(result, html);
         next(result, html);
         facts(result, html);
     }
 
-    private static Instants times(Result result) {
-        return Instants.until(result.outcome().clock());
+    private static TimestampFormat times(Result result) {
+        return TimestampFormat.until(result.outcome().clock());
     }
 
     static void banner(Result result, Html html) {
@@ -133,7 +136,7 @@ public record HtmlReport() implements Report {
     }
 
     /// The first thing that was asked for and failed, or was left open.
-    private static void reason(Judgement reason, Instants times, Html html) {
+    private static void reason(Judgement reason, TimestampFormat times, Html html) {
         html.write(
                 "<p class=\"why\"><b>%s</b> <code>%s</code>. %s</p>\n",
                 reason.answer() == Answer.VIOLATED ? "Violated:" : "Inconclusive:",
@@ -141,7 +144,7 @@ public record HtmlReport() implements Report {
                 Html.stopped(times.in(Html.capital(reason.remark()))));
     }
 
-    private static void found(String what, String sentence, Instants times, Html html) {
+    private static void found(String what, String sentence, TimestampFormat times, Html html) {
         html.write(
                 "<p class=\"why\"><b>%s</b> %s <a href=\"#found\">Findings</a></p>\n",
                 what, Html.stopped(times.in(Html.capital(sentence))));
@@ -194,7 +197,7 @@ public record HtmlReport() implements Report {
     }
 
     private static void judgements(List<Judgement> judgements, Result result, Html html) {
-        var meaning = new Meaning(result.definitions());
+        var meaning = new TermDefinitions(result.definitions());
         var times = times(result);
         html.raw("<div class=\"scroll\"><table class=\"judgements\"><thead><tr><th>Result</th>");
         html.raw("<th>Expectation</th><th>Concern</th><th>Finding</th></tr></thead><tbody>\n");
@@ -262,17 +265,17 @@ public record HtmlReport() implements Report {
     }
 
     /// A promise that was broken.
-    private static void broken(Found found, Result result, Html html) {
+    private static void broken(UnexpectedFinding found, Result result, Html html) {
         boolean isPromise =
                 found.check().filter(it -> it.kind() == CheckKind.INVARIANT).isPresent();
         html.write("<h3><span class=\"badge violated\">%s</span> ", isPromise ? "broken" : "found");
-        new Meaning(result.definitions()).write(found.name(), html);
+        new TermDefinitions(result.definitions()).write(found.name(), html);
         html.raw("</h3>\n");
         html.element("p", Html.stopped(times(result).in(Html.capital(found.sentence()))));
     }
 
     /// How a scenario speaks of what was found.
-    private static void speaking(Found found, Html html) {
+    private static void speaking(UnexpectedFinding found, Html html) {
         html.raw("<p class=\"speak\">");
         found.asks().ifPresent(line -> html.write("To fail on it: <code>%s</code> ", line));
         html.write(
@@ -285,7 +288,7 @@ public record HtmlReport() implements Report {
         html.write(
                 "<h3><span class=\"badge %s\">%s</span> ",
                 first.isCertain() ? "violated" : "inconclusive", Kind.name(first.certainty()));
-        new Meaning(result.definitions()).write(first.label(), html);
+        new TermDefinitions(result.definitions()).write(first.label(), html);
         html.raw("</h3>\n");
         for (int index : indices.subList(0, Math.min(MAX_FINDINGS, indices.size()))) {
             var finding = result.findings().get(index);
@@ -379,7 +382,7 @@ public record HtmlReport() implements Report {
         html.write("<span>Generated by <code>%s</code></span></p>\n</figure>\n", result.replay());
     }
 
-    private static void alerts(List<Alert> alerts, Instants times, Html html) {
+    private static void alerts(List<Alert> alerts, TimestampFormat times, Html html) {
         if (alerts.isEmpty()) {
             return;
         }
@@ -450,7 +453,7 @@ public record HtmlReport() implements Report {
         html.raw(" here; <code>events.ndjson</code> contains every observation.</p>\n");
     }
 
-    private static void row(Trace.Entry entry, Instants times, Html html) {
+    private static void row(Trace.Entry entry, TimestampFormat times, Html html) {
         var said = Narration.of(entry.what()).orElseThrow();
         var topic = Kind.name(said.topic());
         html.write(

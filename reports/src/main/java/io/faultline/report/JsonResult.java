@@ -98,7 +98,7 @@ public record JsonResult() implements Report {
                 .with("finding", judgement.finding());
     }
 
-    private static JsonObject json(Found found) {
+    private static JsonObject json(UnexpectedFinding found) {
         return new JsonObject()
                 .with("name", found.name())
                 .with("harm", found.harm())

@@ -39,7 +39,7 @@ public record Narration(Topic topic, Supplier<String> sentence) {
                     Optional.empty();
             case Printed printed -> Optional.of(other(printed));
             case OwnObservation own -> Optional.of(other(own));
-            case Observed observed -> Wording.of(observed);
+            case Observed observed -> SentenceTemplate.of(observed);
             default -> Optional.of(other(observation));
         };
     }
@@ -62,7 +62,7 @@ public record Narration(Topic topic, Supplier<String> sentence) {
                                 || OwnObservation.class.isAssignableFrom(kind)
                                 || kind == Printed.class
                                 || kind == AntithesisOutput.class
-                                || Wording.of(kind).isPresent());
+                                || SentenceTemplate.of(kind).isPresent());
     }
 
     private static Narration other(Object what) {

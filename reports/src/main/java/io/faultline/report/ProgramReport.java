@@ -1,7 +1,7 @@
 package io.faultline.report;
 
-import io.faultline.model.Changed;
-import io.faultline.report.chart.Timeline;
+import io.faultline.model.RecordCopier;
+import io.faultline.report.chart.TimelineData;
 import io.faultline.report.html.Html;
 import io.faultline.report.program.Excerpts;
 import io.faultline.report.program.ProgramHtml;
@@ -35,7 +35,7 @@ final class ProgramReport {
         HtmlReport.expectations(result, below);
         HtmlReport.findings(result, below);
         threadFailures(result, below);
-        Measured.writeForPrograms(result, below);
+        MetricsSection.writeForPrograms(result, below);
         HtmlReport.next(result, below);
         HtmlReport.facts(result, below);
         var middle = Html.part();
@@ -53,7 +53,7 @@ final class ProgramReport {
                 List.of(Html.resource("program.js"), Html.resource("report.js")),
                 Optional.of(result)
                         .filter(_ -> result.trace().size() <= COMPARABLE_ENTRIES)
-                        .map(Timeline::data)
+                        .map(TimelineData::data)
                         .filter(data -> Excerpts.bytes(data) <= room),
                 html -> html.raw(content));
     }
@@ -66,9 +66,10 @@ final class ProgramReport {
                         .toList();
         var found =
                 result.found().stream()
-                        .map(it -> Changed.in(it, "sentence", Excerpts.sentence(it.sentence())))
+                        .map(it ->
+                                RecordCopier.in(it, "sentence", Excerpts.sentence(it.sentence())))
                         .toList();
-        return Changed.in(
+        return RecordCopier.in(
                 result, "verdict", new Verdict(checks, result.verdict().notes()), "found", found);
     }
 

@@ -2,10 +2,10 @@ package io.faultline.report;
 
 import io.faultline.kernel.Outcome;
 import io.faultline.kernel.Trace;
-import io.faultline.model.Changed;
 import io.faultline.model.Kind;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.cluster.Location;
-import io.faultline.model.cluster.Parting;
+import io.faultline.model.cluster.NetworkPartitionState;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.fault.Roles;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
@@ -26,8 +26,8 @@ import io.faultline.report.program.ProgramRun;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
-import io.faultline.report.verdict.Harm;
 import io.faultline.report.verdict.Judgement;
+import io.faultline.report.verdict.Severity;
 import io.faultline.report.verdict.Verdict;
 
 import java.util.Collections;
@@ -74,11 +74,11 @@ public record Result(
         SequencedMap<String, Measurement> measurements,
         List<Metric> own,
         List<Finding> findings,
-        List<Found> found,
+        List<UnexpectedFinding> found,
         Verdict verdict,
         Map<String, String> definitions,
         SequencedMap<PartitionId, Location> places,
-        List<Parting> partings,
+        List<NetworkPartitionState> partings,
         String replay,
         String version,
         Optional<Impact> impact,
@@ -99,11 +99,11 @@ public record Result(
             SequencedMap<String, Measurement> measurements,
             List<Metric> own,
             List<Finding> findings,
-            List<Found> found,
+            List<UnexpectedFinding> found,
             Verdict verdict,
             Map<String, String> definitions,
             SequencedMap<PartitionId, Location> places,
-            List<Parting> partings,
+            List<NetworkPartitionState> partings,
             String replay,
             String version) {
         this(
@@ -171,7 +171,7 @@ public record Result(
 
     /// The same result, whose evidence uses the passing runs of a search.
     public Result comparedWith(PassingRuns passing) {
-        return Changed.in(this, "passingRuns", passing);
+        return RecordCopier.in(this, "passingRuns", passing);
     }
 
     /// What a search keeps of the log; empty for a model.
@@ -231,7 +231,7 @@ public record Result(
 
     /// The worst that went wrong until then, unless the reason says it itself; in a run that held,
     /// the worst of all. Wrong data is no reason for slowness or silence.
-    Optional<Found> behind() {
+    Optional<UnexpectedFinding> behind() {
         if (reason().isEmpty()) {
             return found.stream().findFirst();
         }
@@ -244,7 +244,7 @@ public record Result(
                     boolean isData = judgement.concern() == Concern.SAFETY;
                     return found.stream()
                             .filter(it -> !it.from().isAfter(until))
-                            .min(Comparator.comparing(it -> !isData && it.harm() == Harm.DATA));
+                            .min(Comparator.comparing(it -> !isData && it.harm() == Severity.DATA));
                 });
     }
 
@@ -292,7 +292,7 @@ public record Result(
                 Metric.measure(trace, own),
                 own,
                 findings,
-                Found.of(findings, _ -> false, List.of(), outcome.clock()),
+                UnexpectedFinding.of(findings, _ -> false, List.of(), outcome.clock()),
                 new Verdict(judgements),
                 Map.of(),
                 new LinkedHashMap<>(),

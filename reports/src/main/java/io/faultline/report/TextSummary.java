@@ -16,9 +16,9 @@ import io.faultline.report.program.ProgramRun;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Concern;
-import io.faultline.report.verdict.Harm;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.report.verdict.Note;
+import io.faultline.report.verdict.Severity;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -129,7 +129,7 @@ public record TextSummary(boolean colour) {
 
     private static Optional<String> harmToData(Result result) {
         return result.found().stream()
-                .filter(found -> found.harm() == Harm.DATA)
+                .filter(found -> found.harm() == Severity.DATA)
                 .findFirst()
                 .map(found ->
                         "data lost or incorrect (%s at %s)".formatted(found.name(), found.from()));

@@ -46,7 +46,7 @@ class NarrationTest {
         assertThat(
                         kinds(Observed.class)
                                 .filter(kind -> kind != OwnObservation.class)
-                                .filter(kind -> Wording.of(kind).isEmpty())
+                                .filter(kind -> SentenceTemplate.of(kind).isEmpty())
                                 .map(Kind::name)
                                 .sorted())
                 .containsExactly(QUIET.strip().split("\\s+"));

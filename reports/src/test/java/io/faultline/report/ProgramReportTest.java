@@ -2,8 +2,8 @@ package io.faultline.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.model.cluster.NetworkPartitionState;
 import io.faultline.model.cluster.NodeId;
-import io.faultline.model.cluster.Parting;
 import io.faultline.model.fault.NetworkSplit;
 import io.faultline.model.fault.RoleRule;
 import io.faultline.model.fault.Roles;
@@ -14,7 +14,7 @@ import io.faultline.model.observation.ProgramObserved.ThreadDeadlock;
 import io.faultline.model.observation.ProgramObserved.UncaughtException;
 import io.faultline.model.observation.SocketObserved.ConnectionFailed;
 import io.faultline.model.observation.SocketObserved.Failure;
-import io.faultline.report.html.SharedClock;
+import io.faultline.report.html.SynchronizedTimelines;
 import io.faultline.report.program.HangDumps;
 import io.faultline.report.program.HostStacks;
 import io.faultline.report.program.HostStacks.Host;
@@ -65,10 +65,10 @@ class ProgramReportTest {
                                 "network-split",
                                 new NetworkSplit(sides, true, List.of()).toString())
                         .with(
-                                new Parting(
+                                new NetworkPartitionState(
                                         TraceBuilder.time(7000),
                                         sides,
-                                        List.of(new Parting.Way(0, 1))))
+                                        List.of(new NetworkPartitionState.Way(0, 1))))
                         .print(8000, "a", "call 1: write x 1")
                         .at(8500, "network of a", new ConnectionFailed(A, B, 80, Failure.RESET))
                         .print(9000, "a", "call 1 has no answer");
@@ -95,7 +95,7 @@ class ProgramReportTest {
         assertThat(report)
                 .contains("DEBUG stored order-15", "INFO stored <mark>order-1</mark>.")
                 .doesNotContain("Omitted", "shard");
-        assertThat(SharedClock.dataOf(report)).isPresent();
+        assertThat(SynchronizedTimelines.dataOf(report)).isPresent();
     }
 
     @Test

@@ -4,8 +4,8 @@ import io.faultline.kernel.Observation;
 import io.faultline.kernel.Outcome;
 import io.faultline.kernel.Retelling;
 import io.faultline.kernel.Trace;
+import io.faultline.model.cluster.NetworkPartitionState;
 import io.faultline.model.cluster.NodeId;
-import io.faultline.model.cluster.Parting;
 import io.faultline.model.fault.Roles;
 import io.faultline.model.observation.Observed.FaultHealed;
 import io.faultline.model.observation.Observed.FaultInjected;
@@ -40,7 +40,7 @@ final class ProgramTrace {
 
     private final Retelling entries = new Retelling();
     private final List<Judgement> violations = new ArrayList<>();
-    private final List<Parting> cuts = new ArrayList<>();
+    private final List<NetworkPartitionState> cuts = new ArrayList<>();
     private Optional<Roles> roles = Optional.empty();
     private final List<DiskLoss> losses = new ArrayList<>();
     private HangDumps dumps = HangDumps.NONE;
@@ -90,7 +90,7 @@ final class ProgramTrace {
                 new FaultTookEffect(fault));
     }
 
-    ProgramTrace with(Parting cut) {
+    ProgramTrace with(NetworkPartitionState cut) {
         cuts.add(cut);
         return this;
     }

@@ -15,8 +15,8 @@ import io.faultline.report.metric.Tally;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
-import io.faultline.report.verdict.Harm;
 import io.faultline.report.verdict.Judgement;
+import io.faultline.report.verdict.Severity;
 
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramLogReader;
@@ -111,15 +111,15 @@ class ReportsTest {
     /// A first line that only says that all held would be read as good news.
     @Test
     void summaryOfSuccessBeginsWithDataThatAreLost() throws IOException {
-        assertThat(summary(with(held(), found("no-write-lost", Harm.DATA)), false))
+        assertThat(summary(with(held(), found("no-write-lost", Severity.DATA)), false))
                 .startsWith("HELD  calm: data lost or incorrect (no-write-lost at 1.000s)\n");
-        assertThat(summary(with(held(), found("no-false-failure", Harm.SERVICE)), false))
+        assertThat(summary(with(held(), found("no-false-failure", Severity.SERVICE)), false))
                 .startsWith("HELD  calm\n");
     }
 
-    private static Found found(String promise, Harm harm) {
+    private static UnexpectedFinding found(String promise, Severity harm) {
         var at = TraceBuilder.time(1_000);
-        return new Found(promise, harm, at, at, "so it is", Optional.empty(), "", 0);
+        return new UnexpectedFinding(promise, harm, at, at, "so it is", Optional.empty(), "", 0);
     }
 
     @Test
@@ -286,7 +286,7 @@ class ReportsTest {
                 result.version());
     }
 
-    private static Result with(Result result, Found found) {
+    private static Result with(Result result, UnexpectedFinding found) {
         return new Result(
                 result.scenario(),
                 result.seed(),

@@ -24,7 +24,7 @@ public record Alteration(
         SortedSet<Integer> unscripted,
         List<Prevention> prevented,
         Optional<Reroll> reroll,
-        SortedSet<Habit> habits) {
+        SortedSet<SuppressibleBehaviour> habits) {
 
     /// A run as its scenario and its seed say.
     public static final Alteration NONE =

@@ -1,8 +1,8 @@
 package io.faultline.scenario;
 
 import io.faultline.kernel.random.RandomStream;
-import io.faultline.model.Changed;
 import io.faultline.model.Kind;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.fault.Crash;
 import io.faultline.model.fault.Fault;
@@ -96,14 +96,14 @@ public final class FaultSampler {
     /// unchanged.
     public Fault aimedAt(String role, Fault fault) {
         var holder =
-                Changed.in(
+                RecordCopier.in(
                         Selector.of(targets()),
                         "role",
                         Optional.of(new NamedRole(role)),
                         "mode",
                         Optional.of(Mode.ONE));
         return isOutage(Kind.name(fault))
-                ? (Fault) Changed.in((Record) fault, "nodes", holder)
+                ? (Fault) RecordCopier.in((Record) fault, "nodes", holder)
                 : fault;
     }
 

@@ -14,8 +14,8 @@ import io.faultline.report.diagnosis.Outage;
 import io.faultline.report.goal.Goal;
 import io.faultline.report.impact.Impact;
 import io.faultline.report.invariant.Invariant;
-import io.faultline.report.invariant.Mandates;
 import io.faultline.report.invariant.Rules;
+import io.faultline.report.invariant.TermInvariants;
 import io.faultline.report.invariant.history.Servers;
 import io.faultline.report.metric.Frame;
 import io.faultline.report.metric.Measuring;
@@ -25,7 +25,7 @@ import io.faultline.report.metric.Part;
 import io.faultline.report.verdict.HealedCore;
 import io.faultline.report.verdict.Occurrence;
 import io.faultline.report.verdict.Threshold;
-import io.faultline.scenario.check.ActorsAlone;
+import io.faultline.scenario.check.ShardlessChecks;
 import io.faultline.scenario.format.Own;
 import io.faultline.scenario.judge.FaultTargets;
 import io.faultline.scenario.judge.InvariantCheck;
@@ -151,7 +151,7 @@ public record Judge(Scenario scenario) {
         var measuring = new Measuring(course);
         var frame = frame(scenario).endedAt(end);
         Arrays.stream(Metrics.values())
-                .filter(metric -> hasPartitions() || ActorsAlone.isMeasured(metric.key()))
+                .filter(metric -> hasPartitions() || ShardlessChecks.isMeasured(metric.key()))
                 .forEach(measuring::add);
         if (frame.ofPrograms()) {
             measuring.addCalls(frame);
@@ -220,8 +220,8 @@ public record Judge(Scenario scenario) {
     /// Checks a run for all invariants that matter to what is said of it.
     ///
     /// @param course of the run as the controller in charge sees it, which is read afterwards
-    Mandates check(Course course) {
-        return Mandates.watch(course, rules(), InvariantCheck.watched(scenario.expect()));
+    TermInvariants check(Course course) {
+        return TermInvariants.watch(course, rules(), InvariantCheck.watched(scenario.expect()));
     }
 
     private boolean hasPartitions() {

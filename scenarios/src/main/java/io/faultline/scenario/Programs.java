@@ -1,6 +1,6 @@
 package io.faultline.scenario;
 
-import io.faultline.model.Others;
+import io.faultline.model.RemainingKeys;
 import io.faultline.model.Setting;
 import io.faultline.model.runtime.disk.FileSystemModel;
 import io.faultline.scenario.client.LoadProfile;
@@ -72,7 +72,7 @@ public record Programs(
                         "whether the seed adds idle periods and bursts to the load of declared and"
                                 + " bundled clients during chaos; default: steady load")
                 Optional<Boolean> varyLoad,
-        @Others @Setting("a program; the key is its hostname")
+        @RemainingKeys @Setting("a program; the key is its hostname")
                 Map<String, ProgramSettings> programs)
         implements NodeGroups {
 

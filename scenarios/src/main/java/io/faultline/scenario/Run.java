@@ -13,14 +13,14 @@ import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.scenario.execution.Inspection;
-import io.faultline.scenario.execution.Runner;
 import io.faultline.scenario.execution.SimulationOutput;
-import io.faultline.scenario.judge.Checks;
-import io.faultline.scenario.judge.FalseStart;
+import io.faultline.scenario.execution.SimulationRunner;
+import io.faultline.scenario.judge.ClientProgressCheck;
 import io.faultline.scenario.judge.FinishedRun;
-import io.faultline.scenario.judge.ProgressJudge;
+import io.faultline.scenario.judge.RunChecks;
+import io.faultline.scenario.judge.StartupFailure;
 import io.faultline.scenario.judge.UnexpectedFindings;
-import io.faultline.scenario.worker.Running;
+import io.faultline.scenario.worker.SimulationHandle;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 
 /// A scenario and what became of it.
 ///
-/// A [Runner] executes the simulation, and [Checks] judges its trace.
+/// A [SimulationRunner] executes the simulation, and [RunChecks] judges its trace.
 ///
 /// @param result what was observed and measured, and the verdict
 /// @param remains what the simulation left behind
@@ -45,7 +45,7 @@ public record Run(Result result, SimulationOutput remains) {
 
         /// The simulation begins, and may be followed, and perhaps interrupted, from another
         /// thread.
-        void runs(Running simulation);
+        void runs(SimulationHandle simulation);
 
         /// The simulation is over, and what happened is judged.
         default void judges() {}
@@ -148,7 +148,7 @@ public record Run(Result result, SimulationOutput remains) {
     public static Run of(Scenario written, Options options) {
         var alteration = options.alteration();
         var scenario = alteration.applyTo(written.drawn());
-        var remains = Runner.of(scenario).run(scenario, options);
+        var remains = SimulationRunner.of(scenario).run(scenario, options);
         options.watcher().judges();
         return judged(scenario, options, remains);
     }
@@ -180,12 +180,12 @@ public record Run(Result result, SimulationOutput remains) {
         var clients = course.clientHistory();
         var falseStart =
                 trace.has(ProgramObserved.class)
-                        ? FalseStart.in(scenario, trace)
-                        : Optional.<FalseStart>empty();
+                        ? StartupFailure.in(scenario, trace)
+                        : Optional.<StartupFailure>empty();
         var progress =
                 falseStart.isPresent()
-                        ? Optional.<ProgressJudge>empty()
-                        : ProgressJudge.of(scenario, trace, clients, outcome.clock());
+                        ? Optional.<ClientProgressCheck>empty()
+                        : ClientProgressCheck.of(scenario, trace, clients, outcome.clock());
         var finished =
                 new FinishedRun(
                         scenario,
@@ -210,7 +210,7 @@ public record Run(Result result, SimulationOutput remains) {
                         judge.ownMetrics(),
                         findings,
                         new UnexpectedFindings(finished).reported(),
-                        Checks.verdict(finished),
+                        RunChecks.verdict(finished),
                         Judge.DEFINITIONS,
                         scenario.topology().places(),
                         remains.partings(),
@@ -233,16 +233,16 @@ public record Run(Result result, SimulationOutput remains) {
 
     /// The program that has ended with an error before anything went wrong, if one did and nothing
     /// is expected of its exit code. An exit that a [#limitation] explains does not count.
-    public Optional<FalseStart> falseStart() {
+    public Optional<StartupFailure> falseStart() {
         var judgements = result.verdict().judgements();
         var trace = remains.trace();
         var withoutError =
                 judgements.stream()
                         .filter(it -> it.check().equals(CheckKind.STARTUP.id()))
                         .map(it ->
-                                FalseStart.withoutError(
+                                StartupFailure.withoutError(
                                         trace, trace.get(it.witness().orElseThrow())));
-        return Stream.concat(FalseStart.all(trace).stream(), withoutError)
+        return Stream.concat(StartupFailure.all(trace).stream(), withoutError)
                 .filter(start -> judgements.contains(start.judgement()) && limitation().isEmpty())
                 .findFirst();
     }

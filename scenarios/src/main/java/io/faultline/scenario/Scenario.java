@@ -3,8 +3,8 @@ package io.faultline.scenario;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.Bytes;
-import io.faultline.model.Changed;
 import io.faultline.model.Protocol;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Setting;
 import io.faultline.model.cluster.Topology;
 import io.faultline.model.fault.Budget;
@@ -94,18 +94,19 @@ public record Scenario(
 
     /// The same scenario with another seed.
     public Scenario withSeed(long other) {
-        return Changed.in(this, "seed", other);
+        return RecordCopier.in(this, "seed", other);
     }
 
     /// The same scenario without the names of its parameters. Their values stay where they are
     /// used, so it does the same.
     public Scenario withoutParams() {
-        return Changed.in(this, "params", Map.of());
+        return RecordCopier.in(this, "params", Map.of());
     }
 
     /// What runs: the same scenario with the faults that its seed draws, if it has them drawn.
     public Scenario drawn() {
-        return swarm.map(s -> Changed.in(this, "faults", s.plan(this), "swarm", Optional.empty()))
+        return swarm.map(s ->
+                        RecordCopier.in(this, "faults", s.plan(this), "swarm", Optional.empty()))
                 .orElse(this);
     }
 
@@ -128,7 +129,7 @@ public record Scenario(
     }
 
     private Scenario withWarmup(Duration warmup) {
-        return Changed.in(this, "phases", Changed.in(phases, "warmup", warmup));
+        return RecordCopier.in(this, "phases", RecordCopier.in(phases, "warmup", warmup));
     }
 
     /// The sizes of data that its faults wait for, or that it expects to be received.

@@ -4,7 +4,7 @@ import io.faultline.model.cluster.NodeId;
 import io.faultline.report.CampaignHtml;
 import io.faultline.report.CampaignHtml.Banner;
 import io.faultline.report.html.Html;
-import io.faultline.scenario.execution.Runner;
+import io.faultline.scenario.execution.SimulationRunner;
 
 import java.util.LinkedHashMap;
 
@@ -29,7 +29,7 @@ public record ScenarioPage(Scenario scenario, String text, String command) {
                         scenario.about().orElse("No description."))
                 .write(new LinkedHashMap<>(), html);
         CampaignHtml.section("Initial placement", html);
-        Runner.of(scenario)
+        SimulationRunner.of(scenario)
                 .initialPlacement(scenario.drawn())
                 .ifPresentOrElse(map -> CampaignHtml.cluster(map, html), () -> nodes(html));
         CampaignHtml.section("Scenario file", html);

@@ -1,16 +1,16 @@
 package io.faultline.scenario;
 
+import io.faultline.scenario.check.PermanentCrashWarning;
 import io.faultline.scenario.check.ScenarioChecks;
-import io.faultline.scenario.check.Stranded;
 import io.faultline.scenario.client.ClientDefaults;
 import io.faultline.scenario.format.Binder;
+import io.faultline.scenario.format.DataFiles;
 import io.faultline.scenario.format.FormatVersion;
 import io.faultline.scenario.format.FormerKeys;
-import io.faultline.scenario.format.Inputs;
-import io.faultline.scenario.format.Matrix;
+import io.faultline.scenario.format.LatencyMatrixReader;
 import io.faultline.scenario.format.Parameters;
-import io.faultline.scenario.format.Places;
 import io.faultline.scenario.format.Problems;
+import io.faultline.scenario.format.SettingLocations;
 import io.faultline.scenario.format.Yaml;
 import io.faultline.scenario.format.Yaml.Mapping;
 import io.faultline.scenario.format.Yaml.Scalar;
@@ -101,7 +101,7 @@ public final class ScenarioParser {
     /// Reads a text, changes some of its settings, and notes where they are written.
     ///
     /// @throws ScenarioException if it is wrong with these settings
-    public Written read(Source source, Map<String, String> sets) {
+    public ParsedScenario read(Source source, Map<String, String> sets) {
         var problems = new Problems();
         var read = YamlReader.read(source.name(), source.text(), problems);
         if (read.isEmpty()) {
@@ -116,11 +116,11 @@ public final class ScenarioParser {
     }
 
     /// Reads a tree that already has the command line's settings.
-    Written read(Mapping changed, Optional<Path> folder, Problems problems) {
+    ParsedScenario read(Mapping changed, Optional<Path> folder, Problems problems) {
         var filled =
                 Parameters.fill(
                         ClientDefaults.escapePlaceholders(changed), PARAMS, RESERVED, problems);
-        var inputs = new Inputs(folder, problems, remarks);
+        var inputs = new DataFiles(folder, problems, remarks);
         var version = version(filled);
         var binder = new Binder(problems, inputs, version);
         var preset = Presets.fill(filled, inputs);
@@ -133,10 +133,10 @@ public final class ScenarioParser {
         if (!problems.isEmpty()) {
             throw ScenarioException.invalid(problems);
         }
-        Stranded.remark(scenario.orElseThrow()).ifPresent(remarks);
-        return new Written(
+        PermanentCrashWarning.remark(scenario.orElseThrow()).ifPresent(remarks);
+        return new ParsedScenario(
                 scenario.orElseThrow(),
-                Places.of(whole),
+                SettingLocations.of(whole),
                 binder.implied(),
                 Presets.given(filled, folder),
                 changed,
@@ -170,10 +170,10 @@ public final class ScenarioParser {
 
     /// The scenario with the round trips that are in a file, if it names one. Of the regions in the
     /// file only its own count.
-    private static Mapping withRoundTrips(Mapping scenario, Inputs inputs, Problems problems) {
+    private static Mapping withRoundTrips(Mapping scenario, DataFiles inputs, Problems problems) {
         var topology = below(scenario, "topology");
         var network = topology.flatMap(it -> below(it, "network"));
-        var given = network.flatMap(it -> it.get("roundTrips")).filter(Matrix::isFile);
+        var given = network.flatMap(it -> it.get("roundTrips")).filter(LatencyMatrixReader::isFile);
         if (given.isEmpty()) {
             return scenario;
         }
@@ -182,7 +182,7 @@ public final class ScenarioParser {
                         .flatMap(it -> it instanceof Sequence(_, var items) ? items.stream() : null)
                         .flatMap(it -> it instanceof Scalar name ? Stream.of(name.text()) : null)
                         .toList();
-        var read = new Matrix(inputs, problems, regions).read(given.get());
+        var read = new LatencyMatrixReader(inputs, problems, regions).read(given.get());
         return scenario.with(
                 "topology",
                 topology.get()

@@ -6,7 +6,7 @@ import io.faultline.report.metric.Metric;
 import io.faultline.scenario.format.Component;
 import io.faultline.scenario.format.FormatVersion;
 import io.faultline.scenario.format.JsonSchema;
-import io.faultline.scenario.format.Matrix;
+import io.faultline.scenario.format.LatencyMatrixReader;
 import io.faultline.scenario.preset.Presets;
 
 import java.io.IOException;
@@ -123,7 +123,7 @@ public final class ScenarioSchema {
         var matrix = below(properties, "roundTrips");
         var text = Map.of("type", "string");
         var parts = new LinkedHashMap<String, Object>();
-        for (var part : Component.of(Matrix.MatrixFile.class)) {
+        for (var part : Component.of(LatencyMatrixReader.MatrixFile.class)) {
             var described = new LinkedHashMap<String, Object>();
             described.put("description", part.description());
             described.putAll(

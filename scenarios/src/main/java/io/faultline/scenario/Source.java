@@ -2,7 +2,7 @@ package io.faultline.scenario;
 
 import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
-import io.faultline.scenario.format.Texts;
+import io.faultline.scenario.format.UnicodeText;
 
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
@@ -40,7 +40,7 @@ public record Source(String name, String text, Optional<Path> folder) {
             throw ScenarioException.missing(file.toString(), "no such file");
         }
         try {
-            var bytes = Texts.read(file);
+            var bytes = UnicodeText.read(file);
             if (bytes.isEmpty()) {
                 var problems = new Problems();
                 problems.add(
@@ -61,7 +61,7 @@ public record Source(String name, String text, Optional<Path> folder) {
 
     static Source of(String name, byte[] bytes) {
         try {
-            return new Source(name, Texts.decode(bytes));
+            return new Source(name, UnicodeText.decode(bytes));
         } catch (CharacterCodingException e) {
             var problems = new Problems();
             problems.add(Place.whole(name), "is not valid UTF-8; save the file as UTF-8");

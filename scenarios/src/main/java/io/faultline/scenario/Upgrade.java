@@ -3,7 +3,7 @@ package io.faultline.scenario;
 import io.faultline.report.Result;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Judgement;
-import io.faultline.scenario.format.Insertion;
+import io.faultline.scenario.format.YamlEditor;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,7 +47,7 @@ public record Upgrade(String text, SequencedMap<String, String> said) {
         var parser = new ScenarioParser(Judge.VOCABULARY);
         var written = parser.read(source, Map.of());
         var newest =
-                Insertion.replace(source.text(), ScenarioParser.API_VERSION, Scenario.API_VERSION);
+                YamlEditor.replace(source.text(), ScenarioParser.API_VERSION, Scenario.API_VERSION);
         var before = answers(written.scenario(), same);
         var needed = new LinkedHashMap<>(written.implied());
         if (answers(parse(source, newest, Map.of()), same).equals(before)) {
@@ -72,7 +72,7 @@ public record Upgrade(String text, SequencedMap<String, String> said) {
 
     private static String with(String text, Map<String, String> settings) {
         for (var setting : settings.entrySet()) {
-            text = Insertion.put(text, setting.getKey(), setting.getValue());
+            text = YamlEditor.put(text, setting.getKey(), setting.getValue());
         }
         return text;
     }

@@ -49,9 +49,10 @@ class CommandTest {
     void aScenarioThatIsWrittenElsewhereKeepsTheDirectoryOfItsCommand() throws IOException {
         script("start", "echo found");
         sketch("{ command: [./start] }");
-        var text = FileText.outOf(project, Files.readString(project.resolve("app.yaml")));
+        var text =
+                ScenarioPathRewriter.outOf(project, Files.readString(project.resolve("app.yaml")));
 
-        var moved = write("a/b/app.yaml", FileText.into(project.resolve("a/b"), text));
+        var moved = write("a/b/app.yaml", ScenarioPathRewriter.into(project.resolve("a/b"), text));
 
         assertThat(ServerScenarios.printed(Sketch.of(Source.of(moved)).run(), "app"))
                 .containsExactly("found");
@@ -130,7 +131,8 @@ class CommandTest {
         var scenario = sketch("{ command: [ls] }").scenario();
         var results = project.resolve("out/run");
         var stored =
-                FileText.into(Files.createDirectories(results), ScenarioWriter.write(scenario));
+                ScenarioPathRewriter.into(
+                        Files.createDirectories(results), ScenarioWriter.write(scenario));
 
         assertThat(
                         new ScenarioParser()

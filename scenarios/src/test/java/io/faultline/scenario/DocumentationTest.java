@@ -7,7 +7,7 @@ import io.faultline.report.verdict.Answer;
 import io.faultline.scenario.cli.Main;
 import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.YamlReader;
-import io.faultline.scenario.lint.Rule;
+import io.faultline.scenario.lint.LintRule;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,7 +69,7 @@ class DocumentationTest {
         var written =
                 new ScenarioParser(Judge.VOCABULARY)
                         .read(new Source(page.toString(), example), Map.of());
-        assertThat(Rule.checkAll(written)).isEmpty();
+        assertThat(LintRule.checkAll(written)).isEmpty();
     }
 
     /// Files for build servers, for example.

@@ -2,7 +2,7 @@ package io.faultline.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.model.Changed;
+import io.faultline.model.RecordCopier;
 import io.faultline.report.verdict.Note;
 import io.faultline.report.verdict.Verdict;
 
@@ -24,7 +24,7 @@ class FallbackSummaryTest {
                 new Verdict(
                         run.result().verdict().judgements(),
                         List.of(new Note(topic, "db is a substitute")));
-        return new Run(Changed.in(run.result(), "verdict", verdict), run.remains())
+        return new Run(RecordCopier.in(run.result(), "verdict", verdict), run.remains())
                 .summary()
                 .lines()
                 .toList();

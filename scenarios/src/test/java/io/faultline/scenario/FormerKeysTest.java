@@ -3,10 +3,10 @@ package io.faultline.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.faultline.scenario.campaign.PlanText;
+import io.faultline.scenario.campaign.PlanNormalizer;
 import io.faultline.scenario.format.FormatVersion;
 import io.faultline.scenario.format.JsonSchema;
-import io.faultline.scenario.format.SettingsText;
+import io.faultline.scenario.format.SettingsReference;
 import io.faultline.scenario.sweep.Axis;
 import io.faultline.scenario.sweep.Constraints;
 
@@ -113,7 +113,7 @@ class FormerKeysTest {
                         .replace("stepTime:", "stepsTake:");
 
         assertThat(stored).isNotEqualTo(current);
-        assertThat(PlanText.ofRuns(stored)).isEqualTo(PlanText.ofRuns(current));
+        assertThat(PlanNormalizer.ofRuns(stored)).isEqualTo(PlanNormalizer.ofRuns(current));
     }
 
     @Test
@@ -123,9 +123,10 @@ class FormerKeysTest {
                 {"values":{"programs.%1$s":"x"},"replay":"run --set programs.%1$s=x","skipped":"%2$s"}
                 """;
 
-        assertThat(PlanText.ofSweep(cell.formatted("stepsTake", "old wording")))
-                .isEqualTo(PlanText.ofSweep(cell.formatted("stepTime", "new wording")))
-                .isNotEqualTo(PlanText.ofSweep(cell.formatted("preemptEvery", "new wording")));
+        assertThat(PlanNormalizer.ofSweep(cell.formatted("stepsTake", "old wording")))
+                .isEqualTo(PlanNormalizer.ofSweep(cell.formatted("stepTime", "new wording")))
+                .isNotEqualTo(
+                        PlanNormalizer.ofSweep(cell.formatted("preemptEvery", "new wording")));
     }
 
     @Test
@@ -137,7 +138,7 @@ class FormerKeysTest {
 
     @Test
     void theReferenceNamesTheFormerKey() {
-        var text = new SettingsText(Map.of()).with("scenario", "programs", Programs.class);
+        var text = new SettingsReference(Map.of()).with("scenario", "programs", Programs.class);
 
         assertThat(text.of("scenario").getFirst().rows())
                 .filteredOn(row -> row.getFirst().equals("`preemptEvery`"))

@@ -2,13 +2,13 @@ package io.faultline.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.report.chart.Distributions;
+import io.faultline.report.chart.CdfChart;
 import io.faultline.report.text.Quantity;
-import io.faultline.scenario.calibrate.Fit;
-import io.faultline.scenario.calibrate.Prediction;
+import io.faultline.scenario.calibrate.GoodnessOfFit;
+import io.faultline.scenario.calibrate.LatencyPredictor;
 import io.faultline.scenario.campaign.LocalEngine;
-import io.faultline.scenario.format.Inputs;
-import io.faultline.scenario.format.Measured;
+import io.faultline.scenario.format.DataFiles;
+import io.faultline.scenario.format.EmpiricalDistributionReader;
 import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
 
@@ -141,7 +141,7 @@ class MeasuredClustersTest {
                             ".0,",
                             "ZooKeeper 3.9.3: from pausing a client until its session expires"));
 
-    private static final SequencedMap<Trial, Fit> FITS = new LinkedHashMap<>();
+    private static final SequencedMap<Trial, GoodnessOfFit> FITS = new LinkedHashMap<>();
 
     @BeforeAll
     static void predict() {
@@ -151,7 +151,9 @@ class MeasuredClustersTest {
             var metric = scenario.thresholds().keySet().iterator().next();
             FITS.put(
                     trial,
-                    new Fit(measured(trial), new Prediction(engine, metric).times(scenario, RUNS)));
+                    new GoodnessOfFit(
+                            measured(trial),
+                            new LatencyPredictor(engine, metric).times(scenario, RUNS)));
         }
     }
 
@@ -161,7 +163,8 @@ class MeasuredClustersTest {
 
     private static double[] measured(Trial trial) {
         var problems = new Problems();
-        return new Measured(new Inputs(Optional.of(FOLDER), problems, _ -> {}), problems)
+        return new EmpiricalDistributionReader(
+                        new DataFiles(Optional.of(FOLDER), problems, _ -> {}), problems)
                 .times(
                         Place.whole("test"),
                         trial.file() + ".csv",
@@ -176,7 +179,7 @@ class MeasuredClustersTest {
         var fit = FITS.get(trial);
         assertThat(Math.abs(fit.difference(50))).isLessThan(MEDIAN);
         assertThat(Math.abs(fit.difference(90))).isLessThan(TAIL);
-        assertThat(fit.chance()).isGreaterThan(Fit.LEVEL);
+        assertThat(fit.chance()).isGreaterThan(GoodnessOfFit.LEVEL);
     }
 
     /// A time-out that is one fifth longer is told from the measured one, or the test would say
@@ -190,9 +193,11 @@ class MeasuredClustersTest {
                                 FOLDER.resolve(trial.scenario() + ".yaml"),
                                 Map.of("protocol.preset.election-timeout", "1200ms"));
         var other =
-                new Prediction(new LocalEngine(1), scenario.thresholds().keySet().iterator().next())
+                new LatencyPredictor(
+                                new LocalEngine(1),
+                                scenario.thresholds().keySet().iterator().next())
                         .times(scenario, RUNS);
-        assertThat(new Fit(measured(trial), other).isChance()).isFalse();
+        assertThat(new GoodnessOfFit(measured(trial), other).isChance()).isFalse();
     }
 
     @Test
@@ -231,12 +236,12 @@ class MeasuredClustersTest {
                         .isEqualTo(picture(trial, fit)));
     }
 
-    private static String picture(Trial trial, Fit fit) {
-        return new Distributions(trial.what(), fit.measured(), fit.predicted()).alone();
+    private static String picture(Trial trial, GoodnessOfFit fit) {
+        return new CdfChart(trial.what(), fit.measured(), fit.predicted()).alone();
     }
 
     private static String time(double percent, double... times) {
-        return Quantity.time(Math.round(Fit.percentile(percent, times)));
+        return Quantity.time(Math.round(GoodnessOfFit.percentile(percent, times)));
     }
 
     private static String percent(double share) {

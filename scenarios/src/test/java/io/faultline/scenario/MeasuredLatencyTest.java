@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.kernel.random.Distribution;
 import io.faultline.kernel.random.Empirical;
 import io.faultline.kernel.random.Histogram;
-import io.faultline.scenario.format.Inputs;
-import io.faultline.scenario.format.Matrix;
+import io.faultline.scenario.format.DataFiles;
+import io.faultline.scenario.format.LatencyMatrixReader;
 import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.YamlReader;
 
@@ -392,10 +392,10 @@ class MeasuredLatencyTest {
         var rows = new StringBuilder("ms," + String.join(",", names) + "\n");
         names.forEach(name -> rows.append(name).append(",7".repeat(names.size())).append('\n'));
         var problems = new Problems();
-        var inputs = new Inputs(Optional.of(folder), problems, remarks::add);
+        var inputs = new DataFiles(Optional.of(folder), problems, remarks::add);
         write("regions.csv", rows.toString());
         var file = YamlReader.read("", "regions.csv", problems).orElseThrow();
-        assertThat(new Matrix(inputs, problems, counted).read(file)).isPresent();
+        assertThat(new LatencyMatrixReader(inputs, problems, counted).read(file)).isPresent();
         assertThat(looks[0]).isLessThanOrEqualTo(3 * names.size());
     }
 }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.scenario.cli.Main;
 import io.faultline.scenario.museum.Defect;
 import io.faultline.scenario.museum.DefectPage;
-import io.faultline.scenario.museum.Exhibit;
-import io.faultline.scenario.museum.ExhibitPage;
+import io.faultline.scenario.museum.IncidentPage;
+import io.faultline.scenario.museum.IncidentReproduction;
 import io.faultline.scenario.museum.Museum;
 
 import org.junit.jupiter.api.Tag;
@@ -47,22 +47,22 @@ class MuseumTest {
             |---|---|---|---|
             """;
 
-    static List<Exhibit> exhibits() {
+    static List<IncidentReproduction> exhibits() {
         return Museum.open().all();
     }
 
-    static Stream<Exhibit> tried() {
+    static Stream<IncidentReproduction> tried() {
         return exhibits().stream().filter(exhibit -> ALL || FIRST.contains(exhibit.name()));
     }
 
     @ParameterizedTest
     @MethodSource("tried")
-    void anIncidentGoesWrongAsItIsToldAndItsTwinDoesNot(Exhibit exhibit) {
+    void anIncidentGoesWrongAsItIsToldAndItsTwinDoesNot(IncidentReproduction exhibit) {
         assertThat(exhibit.flaws(SEEDS)).isEmpty();
     }
 
     /// What there is to tune takes longer, and is tried with `validation`.
-    static Stream<Exhibit> advised() {
+    static Stream<IncidentReproduction> advised() {
         return exhibits().stream()
                 .filter(exhibit ->
                         exhibit.incident()
@@ -74,7 +74,8 @@ class MuseumTest {
     /// It finds them without the twin, and the incident is over with them.
     @ParameterizedTest
     @MethodSource("advised")
-    void faultlineFindsTheSettingsThatHelpedOrOthersThatDo(Exhibit exhibit, @TempDir Path folder) {
+    void faultlineFindsTheSettingsThatHelpedOrOthersThatDo(
+            IncidentReproduction exhibit, @TempDir Path folder) {
         var advice = exhibit.incident().advice().orElseThrow();
         var words =
                 new ArrayList<>(List.of(TranscriptTest.words(advice.about(exhibit.scenario()))));
@@ -100,7 +101,7 @@ class MuseumTest {
     void whatIsNotAsToldIsSaid() {
         var told = Museum.open().find("etcd-same-timeout");
         var other = Museum.open().find("mongodb-memory-server").incident();
-        assertThat(new Exhibit(told.name(), other).flaws(1))
+        assertThat(new IncidentReproduction(told.name(), other).flaws(1))
                 .containsExactly(
                         "museum/etcd-same-timeout-fixed must differ from museum/etcd-same-timeout"
                                 + " by exactly the settings of the fix",
@@ -111,8 +112,8 @@ class MuseumTest {
     /// `-Dgolden=write` writes the pages.
     @ParameterizedTest
     @MethodSource("exhibits")
-    void thePageOfAnIncidentSaysWhatItsRunsDo(Exhibit exhibit) {
-        golden(PAGES.resolve(exhibit.name() + ".md"), new ExhibitPage(exhibit).text());
+    void thePageOfAnIncidentSaysWhatItsRunsDo(IncidentReproduction exhibit) {
+        golden(PAGES.resolve(exhibit.name() + ".md"), new IncidentPage(exhibit).text());
     }
 
     @Test

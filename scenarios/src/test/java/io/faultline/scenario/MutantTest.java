@@ -444,7 +444,7 @@ class MutantTest {
                         "live-owners"),
                 mutant(
                         "a recovery does without an answer",
-                        new Mutation("Contacts", "isInTouch", new Returns(1)),
+                        new Mutation("ReachabilityTracker", "isInTouch", new Returns(1)),
                         ONE_IS_CUT_OFF,
                         "live-owners"),
                 mutant(
@@ -470,7 +470,7 @@ class MutantTest {
                         "requests-end-once"),
                 mutant(
                         "a member votes for all who ask",
-                        new Mutation("Ballot", "voteFor", new Returns(1)),
+                        new Mutation("VoterState", "voteFor", new Returns(1)),
                         ALL_WANT_TO_LEAD,
                         "one-vote-a-term",
                         "one-leader-a-term"),
@@ -546,7 +546,7 @@ class MutantTest {
                 mutant(
                         "peers do not ask how many they are",
                         new Mutation(
-                                "Remedies",
+                                "RemedyEscalation",
                                 "against",
                                 new Says("MAJORITY_RULE", "SPLIT_BRAIN_RESOLUTION")),
                         TWO_OF_FIVE_ARE_CUT_OFF,

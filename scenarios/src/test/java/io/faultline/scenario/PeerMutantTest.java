@@ -57,7 +57,9 @@ class PeerMutantTest {
     static Stream<Mutant> mutants() {
         var everybodyGoesOn =
                 new Mutation(
-                        "Remedies", "against", new Says("MAJORITY_RULE", "SPLIT_BRAIN_RESOLUTION"));
+                        "RemedyEscalation",
+                        "against",
+                        new Says("MAJORITY_RULE", "SPLIT_BRAIN_RESOLUTION"));
         return Stream.of(
                 new Mutant("both sides go on", everybodyGoesOn, "operations.discarded"),
                 new Mutant("so there are two majorities", everybodyGoesOn, "rival.majorities"),
@@ -71,7 +73,7 @@ class PeerMutantTest {
                         "false.incidents"),
                 new Mutant(
                         "it helps nobody that others are back",
-                        new Mutation("Remedies", "awaitsContact", new Returns(0)),
+                        new Mutation("RemedyEscalation", "awaitsContact", new Returns(0)),
                         "remedy.success.rate"),
                 new Mutant(
                         "logs have nothing in common",

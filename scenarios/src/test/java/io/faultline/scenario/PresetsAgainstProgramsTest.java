@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.model.observation.Observed;
 import io.faultline.model.observation.ProgramObserved.Printed;
-import io.faultline.scenario.calibrate.Fit;
-import io.faultline.scenario.calibrate.Prediction;
+import io.faultline.scenario.calibrate.GoodnessOfFit;
+import io.faultline.scenario.calibrate.LatencyPredictor;
 import io.faultline.scenario.campaign.LocalEngine;
 
 import org.junit.jupiter.api.Tag;
@@ -58,9 +58,10 @@ class PresetsAgainstProgramsTest {
         var scenario = new ScenarioParser(Judge.VOCABULARY).parse(CALIBRATION.resolve(model));
         var metric = scenario.thresholds().keySet().iterator().next();
         var fit =
-                new Fit(
+                new GoodnessOfFit(
                         timesUntil(text, real),
-                        new Prediction(new LocalEngine(1), metric).times(scenario, MODEL_RUNS));
+                        new LatencyPredictor(new LocalEngine(1), metric)
+                                .times(scenario, MODEL_RUNS));
         assertThat(fit.measured()).hasSizeGreaterThanOrEqualTo(20);
         System.out.printf(
                 Locale.ROOT,
@@ -78,8 +79,8 @@ class PresetsAgainstProgramsTest {
         return String.format(
                 Locale.ROOT,
                 "%.2f s / %.2f s",
-                Fit.percentile(50, times) / 1e9,
-                Fit.percentile(90, times) / 1e9);
+                GoodnessOfFit.percentile(50, times) / 1e9,
+                GoodnessOfFit.percentile(90, times) / 1e9);
     }
 
     @Test

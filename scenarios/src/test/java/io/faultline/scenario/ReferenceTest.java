@@ -2,9 +2,9 @@ package io.faultline.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.scenario.cli.Pages;
-import io.faultline.scenario.reference.Page;
-import io.faultline.scenario.reference.Section;
+import io.faultline.scenario.cli.ReferencePages;
+import io.faultline.scenario.reference.ReferencePage;
+import io.faultline.scenario.reference.ReferenceSection;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,20 +33,21 @@ class ReferenceTest {
     private static final String LAUNCH = "launch.md";
 
     /// Each is made once for all tests.
-    private static final List<Page> PAGES = Pages.all().stream().map(ReferenceTest::made).toList();
+    private static final List<ReferencePage> PAGES =
+            ReferencePages.all().stream().map(ReferenceTest::made).toList();
 
-    static List<Page> pages() {
+    static List<ReferencePage> pages() {
         return PAGES;
     }
 
-    private static Page made(Page page) {
+    private static ReferencePage made(ReferencePage page) {
         var sections = page.sections();
-        return new Page(page.name(), page.about(), () -> sections);
+        return new ReferencePage(page.name(), page.about(), () -> sections);
     }
 
     @ParameterizedTest
     @MethodSource("pages")
-    void aPageIsInTheManualAsItIsPrinted(Page page) {
+    void aPageIsInTheManualAsItIsPrinted(ReferencePage page) {
         golden(page.name() + ".md", page.markdown());
     }
 
@@ -86,7 +87,7 @@ class ReferenceTest {
     /// Whatever people can name has its meaning, and a setting also its type and its default.
     @ParameterizedTest
     @MethodSource("pages")
-    void nothingIsWithoutItsMeaning(Page page) {
+    void nothingIsWithoutItsMeaning(ReferencePage page) {
         for (var section : page.sections()) {
             int range = section.columns().indexOf("Range");
             for (var row : section.rows()) {
@@ -100,15 +101,15 @@ class ReferenceTest {
         }
     }
 
-    private static String name(Section section, List<String> row) {
+    private static String name(ReferenceSection section, List<String> row) {
         return section.title() + ": " + row.getFirst();
     }
 
     /// Else a link to the second one would lead to the first.
     @ParameterizedTest
     @MethodSource("pages")
-    void noTwoSectionsHaveTheSameHeading(Page page) {
-        assertThat(page.sections().stream().map(Section::anchor)).doesNotHaveDuplicates();
+    void noTwoSectionsHaveTheSameHeading(ReferencePage page) {
+        assertThat(page.sections().stream().map(ReferenceSection::anchor)).doesNotHaveDuplicates();
     }
 
     private static void golden(String name, String text) {

@@ -221,7 +221,7 @@ class RoundTripTest {
         folder = Files.createDirectory(folder.resolve("a$b"));
         var scenario = again(parse(PROGRAMS));
 
-        assertThat(parse(FileText.outOf(folder, PROGRAMS))).isEqualTo(scenario);
+        assertThat(parse(ScenarioPathRewriter.outOf(folder, PROGRAMS))).isEqualTo(scenario);
     }
 
     private Scenario parse(String text) {
@@ -233,7 +233,8 @@ class RoundTripTest {
         var written = ScenarioWriter.write(scenario);
         var again = parse(written);
         assertThat(again).as(written).isEqualTo(scenario.withoutParams());
-        assertThat(FileText.outOf(folder, FileText.into(folder, written))).isEqualTo(written);
+        assertThat(ScenarioPathRewriter.outOf(folder, ScenarioPathRewriter.into(folder, written)))
+                .isEqualTo(written);
         return again;
     }
 

@@ -2,7 +2,7 @@ package io.faultline.scenario;
 
 import static org.junit.jupiter.api.Assumptions.abort;
 
-import io.faultline.model.Changed;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.scenario.program.ProgramSettings;
 import io.faultline.scenario.program.ServerChoice;
@@ -52,12 +52,12 @@ final class ServerScenarios {
     private static void assumeServer(ServiceKind kind) {
         try {
             var real =
-                    Changed.in(
+                    RecordCopier.in(
                             ServerSettings.DEFAULT,
                             "substitute",
                             ServerSettings.SubstituteUse.NEVER);
             ServerChoice.of(
-                    Changed.in(
+                    RecordCopier.in(
                             ProgramSettings.of(""),
                             "main",
                             Optional.empty(),

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.model.observation.Observed.FaultTookEffect;
 import io.faultline.report.verdict.Answer;
 import io.faultline.scenario.lint.Contradiction;
-import io.faultline.scenario.lint.Rule;
+import io.faultline.scenario.lint.LintRule;
 
 import org.junit.jupiter.api.Test;
 
@@ -53,13 +53,13 @@ class UntestedRunTest {
 
     @Test
     void lintNamesAProgramThatIsDueAfterTheEnd() {
-        assertThat(Rule.checkAll(written(withChecker("6s"))))
+        assertThat(LintRule.checkAll(written(withChecker("6s"))))
                 .extracting(Contradiction::consequence)
                 .containsExactly("checker never starts");
-        assertThat(Rule.checkAll(written(withChecker("3s")))).isEmpty();
+        assertThat(LintRule.checkAll(written(withChecker("3s")))).isEmpty();
     }
 
-    private static Written written(Sketch sketch) {
+    private static ParsedScenario written(Sketch sketch) {
         return new ScenarioParser(Judge.VOCABULARY)
                 .read(new Source("late.yaml", sketch.toYaml()), Map.of());
     }

@@ -18,7 +18,8 @@ import java.util.List;
 class ValidateAllTest {
 
     private static final String COMMIT =
-            "git -c user.name=test -c user.email=test@example.org -c commit.gpgsign=false commit -q --allow-empty -m test";
+            "git -c user.name=test -c user.email=test@example.org -c commit.gpgsign=false commit -q"
+                    + " --allow-empty -m test";
 
     @TempDir private Path repository;
 
@@ -37,7 +38,8 @@ class ValidateAllTest {
                     repository.resolve(script),
                     "#!/bin/sh\necho $0 $* >>target/calls\n[ ! -e \"target/fail-$1\" ]\n");
         }
-        assertThat(shell("chmod +x mvnw .ci/* && git init -q && git add . && " + COMMIT).code()).isZero();
+        assertThat(shell("chmod +x mvnw .ci/* && git init -q && git add . && " + COMMIT).code())
+                .isZero();
     }
 
     private Outcome shell(String command) throws Exception {

@@ -42,7 +42,7 @@ final class CarrierCoroutines implements Coroutines {
 
     @Override
     public Coroutine make(Runnable code) {
-        return new CarriedCoroutine(code, this);
+        return new PinnableCoroutine(code, this);
     }
 
     @Override
@@ -62,8 +62,8 @@ final class CarrierCoroutines implements Coroutines {
                     lastDriver.complete(Thread.currentThread());
                 };
         begin();
-        awaitEnd(Patience.await(lastDriver, patience, whenSlow));
-        return Patience.await(result, patience, whenSlow);
+        awaitEnd(WatchdogWait.await(lastDriver, patience, whenSlow));
+        return WatchdogWait.await(result, patience, whenSlow);
     }
 
     /// Waits for a thread that has nothing left to do, because its stack and its thread-local

@@ -4,7 +4,7 @@ package io.faultline.kernel;
 ///
 /// Two methods are all that the kernel needs: [#resume], called from outside, runs the code until
 /// it suspends itself or ends; [#suspend], called from inside, leaves it. [Coroutines] makes them.
-sealed interface Coroutine permits CarriedCoroutine, ContinuationCoroutine, ThreadCoroutine {
+sealed interface Coroutine permits PinnableCoroutine, ContinuationCoroutine, ThreadCoroutine {
 
     /// Why code cannot be left.
     String PINNED =

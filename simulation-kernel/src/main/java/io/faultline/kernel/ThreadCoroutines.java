@@ -33,6 +33,6 @@ final class ThreadCoroutines implements Coroutines {
     @Override
     public <T> T drive(Supplier<T> driver, Runnable whenSlow) {
         var result = CompletableFuture.supplyAsync(driver, threads);
-        return Patience.await(result, patience, whenSlow);
+        return WatchdogWait.await(result, patience, whenSlow);
     }
 }

@@ -186,7 +186,7 @@ public final class HashCodes {
         if (object == null) {
             return 0;
         }
-        if (object instanceof ClassChanges) {
+        if (object instanceof InstrumentingLoader) {
             fix(object, 1); // A program's loader is hashed when it is created, for its name.
         }
         if (object instanceof Enum<?> constant && isOfJdk(object.getClass())) {

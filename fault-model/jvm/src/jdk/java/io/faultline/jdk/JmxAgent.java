@@ -1,6 +1,6 @@
 package io.faultline.jdk;
 
-import java.lang.reflect.Opened;
+import java.lang.reflect.JdkReflection;
 import java.util.Map;
 
 /// Starts the JDK's remote JMX agent before a simulated program's `main`, as the JVM does for the
@@ -26,14 +26,14 @@ public final class JmxAgent {
 
     private static void start() {
         try {
-            var bootstrap = Opened.type("sun.management.jmxremote.ConnectorBootstrap");
-            var agent = Opened.type("jdk.internal.agent.Agent");
+            var bootstrap = JdkReflection.type("sun.management.jmxremote.ConnectorBootstrap");
+            var agent = JdkReflection.type("jdk.internal.agent.Agent");
             var settings =
                     System.getProperty(CONFIG_FILE) == null
                             ? System.getProperties()
-                            : Opened.call(agent, "loadManagementProperties");
+                            : JdkReflection.call(agent, "loadManagementProperties");
             if (((Map<?, ?>) settings).get(PORT) instanceof String port) {
-                Opened.call(bootstrap, "startRemoteConnectorServer", port, settings);
+                JdkReflection.call(bootstrap, "startRemoteConnectorServer", port, settings);
             }
         } catch (AssertionError wrapper) {
             throw failure(wrapper.getCause());
@@ -44,11 +44,11 @@ public final class JmxAgent {
     private static IllegalStateException failure(Throwable cause) {
         var why = cause.toString();
         if (cause.getClass().getSimpleName().equals("AgentConfigurationError")) {
-            var agent = Opened.type("jdk.internal.agent.Agent");
-            var key = (String) Opened.callOn(cause, "getError");
-            why = (String) Opened.call(agent, "getText", key);
+            var agent = JdkReflection.type("jdk.internal.agent.Agent");
+            var key = (String) JdkReflection.callOn(cause, "getError");
+            why = (String) JdkReflection.call(agent, "getText", key);
             if (!key.endsWith("set")) { // For "not set" errors, getParams throws.
-                why += ": " + String.join(" ", (String[]) Opened.callOn(cause, "getParams"));
+                why += ": " + String.join(" ", (String[]) JdkReflection.callOn(cause, "getParams"));
             }
         }
         return new IllegalStateException("the JMX agent cannot start: " + why, cause);

@@ -1,7 +1,7 @@
 package io.faultline.jdk;
 
 import java.lang.invoke.VarHandle;
-import java.lang.reflect.Opened;
+import java.lang.reflect.JdkReflection;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -133,7 +133,7 @@ public final class OwnFields {
     @OwnField("sun.net.www.http.HttpClient.kac")
     @OwnField("sun.net.www.protocol.http.AuthenticationInfo.requests")
     static Object empty(Object ofJvm) {
-        return Opened.make(ofJvm.getClass());
+        return JdkReflection.make(ofJvm.getClass());
     }
 
     @OwnField("java.io.DeleteOnExitHook.files")
@@ -204,6 +204,7 @@ public final class OwnFields {
 
     @OwnField("java.util.logging.LogManager.manager")
     static Object logManager(Object ofJvm) {
-        return Opened.call(Opened.type("java.util.logging.LogManager"), "initLogManager");
+        return JdkReflection.call(
+                JdkReflection.type("java.util.logging.LogManager"), "initLogManager");
     }
 }

@@ -5,7 +5,7 @@ import io.faultline.jdk.natives.NativeProcess;
 import jdk.internal.vm.ThreadStacks;
 
 import sun.nio.ch.Descriptors;
-import sun.nio.ch.OwnDisk;
+import sun.nio.ch.ProcessDisk;
 
 import java.io.InputStream;
 import java.lang.ref.WeaklyReachable;
@@ -91,8 +91,8 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     private final WaitGraph waitGraph = new WaitGraph();
     private final ProgramFailures failures = new ProgramFailures();
     private final Limitations limitations = new Limitations(this);
-    private final OwnDisk disk;
-    private final Folder folder;
+    private final ProcessDisk disk;
+    private final HostFileSystem folder;
     private final Output out = new Output(this, false);
     private final Output err = new Output(this, true);
     private final Object[] fields = Own.fields();
@@ -131,10 +131,10 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
             DebuggerHashCodes.keepAll();
         }
         Initialising.beginWithPrograms();
-        Current.jvm = ProgramThreads::jvm;
-        Current.end = SimulatedJvm::endAll;
-        Current.stacks = SimulatedJvm::threadStacks;
-        Current.dissect = () -> HeapShares.largest(ALL, lastRun);
+        GuestJvmHooks.jvm = ProgramThreads::jvm;
+        GuestJvmHooks.end = SimulatedJvm::endAll;
+        GuestJvmHooks.stacks = SimulatedJvm::threadStacks;
+        GuestJvmHooks.dissect = () -> RetainedHeapFinder.largest(ALL, lastRun);
     }
 
     private SimulatedJvm(Platform platform, ClassLoader loader) {
@@ -149,7 +149,7 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
                     return null;
                 };
         this.loader = loader;
-        this.disk = platform.disk() == null ? null : new OwnDisk(platform.disk());
+        this.disk = platform.disk() == null ? null : new ProcessDisk(platform.disk());
         this.folder = platform.folder() == null ? null : outside(platform.folder());
         this.born = platform.nanoTime();
         this.pid = 1000 + (platform.chance() >>> 1) % 30_000;
@@ -173,7 +173,7 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     private static void endAll() {
         ALL.forEach(jvm -> jvm.isOver = true);
         release();
-        ALL.forEach(jvm -> LeftThreads.empty(jvm.threads()));
+        ALL.forEach(jvm -> AbandonedThreads.empty(jvm.threads()));
         ALL.clear();
         STAYING.clear();
         ClassInitialisers.reset();
@@ -199,7 +199,7 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
 
     private boolean letsGo() {
         isReleasing = true;
-        boolean isAll = LeftThreads.release(threads());
+        boolean isAll = AbandonedThreads.release(threads());
         isReleasing = false;
         return isAll;
     }
@@ -216,7 +216,7 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
 
     @Override
     public Object copy(Object what, ClassLoader loader) {
-        return new Copying(loader).of(what);
+        return new CrossLoaderCopier(loader).of(what);
     }
 
     public String host() {
@@ -266,7 +266,7 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
         ofJvm.stringPropertyNames().stream()
                 .filter(name -> COMMON.matcher(name).matches())
                 .forEach(name -> all.setProperty(name, ofJvm.getProperty(name)));
-        var home = folder == null ? ofJvm.getProperty("java.home") : Folder.JAVA_HOME;
+        var home = folder == null ? ofJvm.getProperty("java.home") : HostFileSystem.JAVA_HOME;
         all.setProperty("java.home", home);
         all.setProperty("sun.boot.library.path", home + "/lib");
         all.setProperty("sun.java.launcher", "SUN_STANDARD");
@@ -290,9 +290,9 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
         return platform.environment();
     }
 
-    /// Wraps a [Folder] so that program threads can call it.
-    private static Folder outside(Folder folder) {
-        return new Folder() {
+    /// Wraps a [HostFileSystem] so that program threads can call it.
+    private static HostFileSystem outside(HostFileSystem folder) {
+        return new HostFileSystem() {
             @Override
             public String real(String name) {
                 return ProgramThreads.outside(() -> folder.real(name));
@@ -321,12 +321,12 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     }
 
     /// The simulated disk of the host; null if file operations are not reported to one.
-    public OwnDisk disk() {
+    public ProcessDisk disk() {
         return disk;
     }
 
     /// The private file system root; null if the process sees the real machine's files.
-    public Folder folder() {
+    public HostFileSystem folder() {
         return folder;
     }
 
@@ -491,7 +491,7 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
 
         @Override
         public void run() {
-            if (!isOver && !Current.isFrozen) {
+            if (!isOver && !GuestJvmHooks.isFrozen) {
                 lastRun = host;
                 TimeSlice.begin(since);
                 PreemptionPoints.reset();

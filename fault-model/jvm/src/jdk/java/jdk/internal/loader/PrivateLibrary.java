@@ -1,8 +1,8 @@
 package jdk.internal.loader;
 
-import io.faultline.jdk.ClassChanges;
-import io.faultline.jdk.Folder;
+import io.faultline.jdk.HostFileSystem;
 import io.faultline.jdk.InPlaceOf;
+import io.faultline.jdk.InstrumentingLoader;
 
 import jdk.internal.access.SharedSecrets;
 import jdk.internal.ref.CleanerFactory;
@@ -39,7 +39,8 @@ public final class PrivateLibrary extends NativeLibraries.NativeLibraryImpl {
     /// @param replacements gives the address to use instead of a JNI function, or 0
     public static void load(
             Class<?> caller, String file, String copy, ToLongFunction<String> replacements) {
-        if (ProgramThreads.jvm().loader() instanceof ClassChanges own && own.reuse() != null) {
+        if (ProgramThreads.jvm().loader() instanceof InstrumentingLoader own
+                && own.reuse() != null) {
             own.reuse().loadsNativeCode();
         }
         NativeLibraries.NativeLibraryImpl library = new PrivateLibrary(caller, copy, replacements);
@@ -61,7 +62,9 @@ public final class PrivateLibrary extends NativeLibraries.NativeLibraryImpl {
     public static String getCanonicalPath(File library) throws IOException {
         var jvm = ProgramThreads.anyJvm();
         var path = library.getCanonicalPath();
-        return jvm == null || jvm.folder() == null || !path.startsWith(Folder.JAVA_HOME + "/")
+        return jvm == null
+                        || jvm.folder() == null
+                        || !path.startsWith(HostFileSystem.JAVA_HOME + "/")
                 ? path
                 : jvm.folder().real(path);
     }

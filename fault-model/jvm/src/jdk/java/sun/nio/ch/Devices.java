@@ -1,7 +1,7 @@
 package sun.nio.ch;
 
 import io.faultline.jdk.Disk.Inode;
-import io.faultline.jdk.Folder;
+import io.faultline.jdk.HostFileSystem;
 
 import jdk.internal.misc.Unsafe;
 
@@ -18,7 +18,7 @@ public final class Devices {
 
     private static final Unsafe UNSAFE = Unsafe.getUnsafe();
 
-    /// @param real one of the constants of [Folder]
+    /// @param real one of the constants of [HostFileSystem]
     /// @param inode shows whether the descriptor's number has been reused for another file
     private record Device(String real, Inode inode) {}
 
@@ -28,7 +28,9 @@ public final class Devices {
     /// The program has opened a real path.
     void register(FileDescriptor file, String real) {
         switch (real) {
-            case Folder.RANDOM_DEVICE, Folder.OUT_DEVICE, Folder.ERROR_DEVICE ->
+            case HostFileSystem.RANDOM_DEVICE,
+                    HostFileSystem.OUT_DEVICE,
+                    HostFileSystem.ERROR_DEVICE ->
                     open.put(IOUtil.fdVal(file), new Device(real, inode(file)));
             default -> open.remove(IOUtil.fdVal(file));
         }
@@ -36,14 +38,14 @@ public final class Devices {
 
     private static Inode inode(FileDescriptor file) {
         try {
-            return OwnDisk.inode(file);
+            return ProcessDisk.inode(file);
         } catch (IOException e) {
             return new Inode(-1, -1); // It has been closed.
         }
     }
 
     private static boolean is(FileDescriptor file, String real) {
-        var disk = OwnDisk.here();
+        var disk = ProcessDisk.here();
         if (disk == null || disk.devices().open.isEmpty()) {
             return false;
         }
@@ -61,14 +63,14 @@ public final class Devices {
 
     /// Filters the result of reading one byte.
     public static int read(FileDescriptor file, int one) {
-        return is(file, Folder.RANDOM_DEVICE) ? Byte.toUnsignedInt(randomByte()) : one;
+        return is(file, HostFileSystem.RANDOM_DEVICE) ? Byte.toUnsignedInt(randomByte()) : one;
     }
 
     /// Replaces the bytes just read into an array, if the file is the random device.
     ///
     /// @return `count`
     public static int read(FileDescriptor file, byte[] bytes, int from, int count) {
-        if (is(file, Folder.RANDOM_DEVICE)) {
+        if (is(file, HostFileSystem.RANDOM_DEVICE)) {
             for (int i = 0; i < count; i++) {
                 bytes[from + i] = randomByte();
             }
@@ -78,7 +80,7 @@ public final class Devices {
 
     /// The same for native memory.
     static int read(FileDescriptor file, long address, int count) {
-        if (is(file, Folder.RANDOM_DEVICE)) {
+        if (is(file, HostFileSystem.RANDOM_DEVICE)) {
             for (int i = 0; i < count; i++) {
                 UNSAFE.putByte(address + i, randomByte());
             }
@@ -90,12 +92,12 @@ public final class Devices {
     public static boolean isOutput(FileDescriptor file) {
         return isError(file)
                 || file == FileDescriptor.out && ProgramThreads.isHere()
-                || is(file, Folder.OUT_DEVICE);
+                || is(file, HostFileSystem.OUT_DEVICE);
     }
 
     private static boolean isError(FileDescriptor file) {
         return file == FileDescriptor.err && ProgramThreads.isHere()
-                || is(file, Folder.ERROR_DEVICE);
+                || is(file, HostFileSystem.ERROR_DEVICE);
     }
 
     /// Writes to a file that [is an output][#isOutput].

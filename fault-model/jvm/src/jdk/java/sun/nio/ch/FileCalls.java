@@ -21,21 +21,21 @@ public final class FileCalls {
 
     @InPlaceOf(UnixFileDispatcherImpl.class)
     public static int read0(FileDescriptor file, long address, int length) throws IOException {
-        OwnDisk.beforeReading(file);
+        ProcessDisk.beforeReading(file);
         return Devices.read(file, address, UnixFileDispatcherImpl.read0(file, address, length));
     }
 
     @InPlaceOf(UnixFileDispatcherImpl.class)
     public static int pread0(FileDescriptor file, long address, int length, long position)
             throws IOException {
-        OwnDisk.beforeReading(file);
+        ProcessDisk.beforeReading(file);
         return Devices.read(
                 file, address, UnixFileDispatcherImpl.pread0(file, address, length, position));
     }
 
     @InPlaceOf(UnixFileDispatcherImpl.class)
     public static long readv0(FileDescriptor file, long vectors, int count) throws IOException {
-        OwnDisk.beforeReading(file);
+        ProcessDisk.beforeReading(file);
         long read = UnixFileDispatcherImpl.readv0(file, vectors, count);
         long rest = read;
         for (int i = 0; rest > 0; i++) {
@@ -61,7 +61,7 @@ public final class FileCalls {
             return Devices.print(file, address, length);
         }
         return (int)
-                OwnDisk.write(
+                ProcessDisk.write(
                         file,
                         length,
                         count -> UnixFileDispatcherImpl.write0(file, address, (int) count));
@@ -74,7 +74,7 @@ public final class FileCalls {
             return Devices.print(file, address, length);
         }
         return (int)
-                OwnDisk.write(
+                ProcessDisk.write(
                         file,
                         position,
                         length,
@@ -95,7 +95,7 @@ public final class FileCalls {
         }
         return isOutput
                 ? length
-                : OwnDisk.write(
+                : ProcessDisk.write(
                         file,
                         length,
                         most ->
@@ -120,12 +120,13 @@ public final class FileCalls {
 
     @InPlaceOf(UnixFileDispatcherImpl.class)
     public static int truncate0(FileDescriptor file, long size) throws IOException {
-        return (int) OwnDisk.resize(file, size, _ -> UnixFileDispatcherImpl.truncate0(file, size));
+        return (int)
+                ProcessDisk.resize(file, size, _ -> UnixFileDispatcherImpl.truncate0(file, size));
     }
 
     @InPlaceOf(UnixFileDispatcherImpl.class)
     public static int force0(FileDescriptor file, boolean metadata) throws IOException {
-        var disk = OwnDisk.here();
+        var disk = ProcessDisk.here();
         if (disk == null) {
             return UnixFileDispatcherImpl.force0(file, metadata);
         }
@@ -141,7 +142,7 @@ public final class FileCalls {
             FileDescriptor file, int protection, long position, long length, boolean isSync)
             throws IOException {
         long address = UnixFileDispatcherImpl.map0(file, protection, position, length, isSync);
-        var disk = OwnDisk.here();
+        var disk = ProcessDisk.here();
         if (disk != null) {
             disk.map(file, position, length, address, protection == READ_AND_WRITE);
         }
@@ -150,7 +151,7 @@ public final class FileCalls {
 
     @InPlaceOf(UnixFileDispatcherImpl.class)
     public static int unmap0(long address, long length) {
-        var disk = OwnDisk.here();
+        var disk = ProcessDisk.here();
         if (disk != null) {
             disk.unmap(address);
         }
@@ -162,7 +163,7 @@ public final class FileCalls {
     @InPlaceOf(FileDispatcherImpl.class)
     public static long transferTo0(
             FileDescriptor from, long position, long count, FileDescriptor to, boolean append) {
-        return OwnDisk.here() == null && Descriptors.isReal(to)
+        return ProcessDisk.here() == null && Descriptors.isReal(to)
                 ? FileDispatcherImpl.transferTo0(from, position, count, to, append)
                 : IOStatus.UNSUPPORTED_CASE;
     }
@@ -170,7 +171,7 @@ public final class FileCalls {
     @InPlaceOf(FileDispatcherImpl.class)
     public static long transferFrom0(
             FileDescriptor from, FileDescriptor to, long position, long count, boolean append) {
-        return OwnDisk.here() == null && Descriptors.isReal(from)
+        return ProcessDisk.here() == null && Descriptors.isReal(from)
                 ? FileDispatcherImpl.transferFrom0(from, to, position, count, append)
                 : IOStatus.UNSUPPORTED_CASE;
     }

@@ -1,6 +1,6 @@
 package sun.nio.fs;
 
-import sun.nio.ch.OwnDisk;
+import sun.nio.ch.ProcessDisk;
 
 import java.io.File;
 
@@ -32,12 +32,12 @@ public final class EntryCalls {
 
     /// Whether a full disk prevents a new directory, which needs a block.
     public static boolean lacksRoomForDirectory(String path) {
-        return !OwnDisk.hasRoom() && !ProgramThreads.outside(() -> new File(path).exists());
+        return !ProcessDisk.hasRoom() && !ProgramThreads.outside(() -> new File(path).exists());
     }
 
     private static <E extends Exception> boolean change(
             String name, String from, String to, Call<E> call) throws E {
-        var disk = OwnDisk.here();
+        var disk = ProcessDisk.here();
         if (disk == null) {
             return call.run();
         }

@@ -4,7 +4,7 @@ import io.faultline.jdk.InPlaceOf;
 import io.faultline.jdk.Platform;
 import io.faultline.jdk.SimulatedJvm;
 
-import sun.nio.ch.OwnDisk;
+import sun.nio.ch.ProcessDisk;
 
 import java.util.List;
 
@@ -54,7 +54,7 @@ public final class FileAttributes {
             attributes.st_size = PathNames.readlink(path).length;
         }
         if (!attributes.isDirectory() && attributes.st_nlink > 1) {
-            attributes.st_nlink -= OwnDisk.hiddenLinks(attributes.st_dev, attributes.st_ino);
+            attributes.st_nlink -= ProcessDisk.hiddenLinks(attributes.st_dev, attributes.st_ino);
         }
         if (real.equals(name) || !jvm.folder().isOwn(real)) { // A file of the real machine.
             setTime(attributes, Platform.BEGINNING);
@@ -125,7 +125,7 @@ public final class FileAttributes {
         if (jvm() != null) {
             attributes.f_frsize = BLOCK;
             attributes.f_blocks = BLOCKS;
-            attributes.f_bfree = OwnDisk.hasRoom() ? BLOCKS : 0;
+            attributes.f_bfree = ProcessDisk.hasRoom() ? BLOCKS : 0;
             attributes.f_bavail = attributes.f_bfree;
         }
     }

@@ -5,7 +5,7 @@ import io.faultline.jdk.InPlaceOf;
 
 import sun.nio.ch.IOStatus;
 import sun.nio.ch.IOUtil;
-import sun.nio.ch.OwnDisk;
+import sun.nio.ch.ProcessDisk;
 
 import java.io.IOException;
 
@@ -29,23 +29,24 @@ public final class FileOpenings {
         if (writes && !folder.isWritable(real)) {
             throw new UnixException(UnixConstants.EACCES);
         }
-        var disk = OwnDisk.here();
+        var disk = ProcessDisk.here();
         int file =
                 writes && disk != null
                         ? openForWriting(disk, resolved, real, flags, mode)
                         : UnixNativeDispatcher.open(resolved, flags, mode);
-        OwnDisk.opened(IOUtil.newFD(file), real);
+        ProcessDisk.opened(IOUtil.newFD(file), real);
         return file;
     }
 
-    private static int openForWriting(OwnDisk disk, UnixPath path, String real, int flags, int mode)
+    private static int openForWriting(
+            ProcessDisk disk, UnixPath path, String real, int flags, int mode)
             throws UnixException {
         boolean truncates = (flags & UnixConstants.O_TRUNC) != 0;
         if (truncates) {
             disk.beforeEmptying(real);
         }
         int[] file = {-1};
-        OwnPaths.SystemCall open =
+        PathMutationCalls.SystemCall open =
                 () ->
                         file[0] =
                                 UnixNativeDispatcher.open(
@@ -79,7 +80,7 @@ public final class FileOpenings {
     /// For programs, the JDK falls back to [#bufferedCopy0].
     @InPlaceOf(LinuxNativeDispatcher.class)
     public static int directCopy0(int to, int from, long cancelled) throws UnixException {
-        return OwnDisk.here() == null
+        return ProcessDisk.here() == null
                 ? LinuxNativeDispatcher.directCopy0(to, from, cancelled)
                 : IOStatus.UNSUPPORTED_CASE;
     }
@@ -90,7 +91,7 @@ public final class FileOpenings {
     public static void bufferedCopy0(int to, int from, long buffer, int size, long cancelled)
             throws UnixException {
         try {
-            OwnDisk.write(
+            ProcessDisk.write(
                     IOUtil.newFD(to),
                     0,
                     UnixFileAttributes.get(from).size(),

@@ -5,7 +5,7 @@ import static java.nio.file.StandardWatchEventKinds.ENTRY_DELETE;
 import static java.nio.file.StandardWatchEventKinds.ENTRY_MODIFY;
 import static java.nio.file.StandardWatchEventKinds.OVERFLOW;
 
-import sun.nio.ch.OwnDisk;
+import sun.nio.ch.ProcessDisk;
 
 import java.io.IOException;
 import java.nio.file.ClosedWatchServiceException;
@@ -73,7 +73,7 @@ public final class FolderWatch extends AbstractWatchService {
     }
 
     private FolderWatch() {
-        var disk = OwnDisk.here();
+        var disk = ProcessDisk.here();
         keys = (disk == null ? new Watches() : disk.watches()).keys;
     }
 

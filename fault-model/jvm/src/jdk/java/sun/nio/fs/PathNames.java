@@ -1,6 +1,6 @@
 package sun.nio.fs;
 
-import io.faultline.jdk.Folder;
+import io.faultline.jdk.HostFileSystem;
 import io.faultline.jdk.InPlaceOf;
 
 import java.util.Arrays;
@@ -16,7 +16,7 @@ public final class PathNames {
     private PathNames() {}
 
     /// Returns the calling program's file tree; null outside a simulation, or if it has none.
-    static Folder folder() {
+    static HostFileSystem folder() {
         var jvm = ProgramThreads.jvm();
         return jvm == null ? null : jvm.folder();
     }
@@ -103,7 +103,9 @@ public final class PathNames {
     @InPlaceOf(UnixNativeDispatcher.class)
     public static byte[] readlink(UnixPath path) throws UnixException {
         var stored = UnixNativeDispatcher.readlink(path);
-        return folder() == null ? stored : Util.toBytes(Folder.target(Util.toString(stored)));
+        return folder() == null
+                ? stored
+                : Util.toBytes(HostFileSystem.target(Util.toString(stored)));
     }
 
     @InPlaceOf(UnixNativeDispatcher.class)
@@ -114,7 +116,7 @@ public final class PathNames {
             return;
         }
         folder.expectLinks();
-        var stored = Util.toBytes(Folder.LINK_PREFIX + Util.toString(target));
-        OwnPaths.create(link, () -> UnixNativeDispatcher.symlink(stored, link));
+        var stored = Util.toBytes(HostFileSystem.LINK_PREFIX + Util.toString(target));
+        PathMutationCalls.create(link, () -> UnixNativeDispatcher.symlink(stored, link));
     }
 }

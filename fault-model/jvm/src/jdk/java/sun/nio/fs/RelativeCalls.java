@@ -41,9 +41,9 @@ public final class RelativeCalls {
         if (PathNames.folder() == null) {
             UnixNativeDispatcher.unlinkat(directory, name, flags);
         } else if ((flags & UnixConstants.AT_REMOVEDIR) == 0) {
-            OwnPaths.unlink(absolute(directory, name));
+            PathMutationCalls.unlink(absolute(directory, name));
         } else {
-            OwnPaths.rmdir(absolute(directory, name));
+            PathMutationCalls.rmdir(absolute(directory, name));
         }
     }
 
@@ -53,7 +53,7 @@ public final class RelativeCalls {
         if (PathNames.folder() == null) {
             UnixNativeDispatcher.renameat(source, from, target, to);
         } else {
-            OwnPaths.rename(absolute(source, from), absolute(target, to));
+            PathMutationCalls.rename(absolute(source, from), absolute(target, to));
         }
     }
 

@@ -38,18 +38,18 @@ public interface GuestJvm {
 
     /// Returns the program of the calling thread; null if there is none.
     static GuestJvm here() {
-        return Current.jvm.get();
+        return GuestJvmHooks.jvm.get();
     }
 
     /// Ends all programs and frees their memory. Must be called at the end of a run.
     static void endAll() {
-        Current.end.run();
-        Current.isFrozen = false;
+        GuestJvmHooks.end.run();
+        GuestJvmHooks.isFrozen = false;
     }
 
     /// Lets no thread of any program resume until [#endAll], because the run will be discarded.
     static void freezeAll() {
-        Current.isFrozen = true;
+        GuestJvmHooks.isFrozen = true;
     }
 
     /// One thread in a thread dump.
@@ -60,7 +60,7 @@ public interface GuestJvm {
     /// Returns the stacks of all live threads of all programs, without changing the run. No thread
     /// of a program may be running.
     static List<ThreadStack> threadStacks() {
-        return Current.stacks.get();
+        return GuestJvmHooks.stacks.get();
     }
 
     /// The memory that a program keeps from being collected.
@@ -71,7 +71,7 @@ public interface GuestJvm {
     ///
     /// @return empty if none holds a tenth of the heap
     static Optional<Retained> dissect() {
-        return Current.dissect.get();
+        return GuestJvmHooks.dissect.get();
     }
 
     /// The simulated host.

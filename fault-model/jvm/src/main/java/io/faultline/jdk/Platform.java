@@ -85,7 +85,7 @@ public interface Platform {
     String hostsFile();
 
     /// The host's file system; null if the program sees the real machine's files.
-    Folder folder();
+    HostFileSystem folder();
 
     /// The disk that holds those files; null if there is none.
     Disk disk();

@@ -6,8 +6,8 @@ import io.faultline.kernel.entity.Kronos;
 import io.faultline.kernel.entity.NonEvent;
 import io.faultline.model.Actor;
 import io.faultline.model.Turn;
-import io.faultline.model.checkpoint.Timeline.Point;
-import io.faultline.model.cluster.Disk;
+import io.faultline.model.checkpoint.CheckpointHistory.Point;
+import io.faultline.model.cluster.NodeDisk;
 import io.faultline.model.cluster.Partition;
 import io.faultline.model.network.CheckpointMessage;
 import io.faultline.model.network.Message;
@@ -33,7 +33,7 @@ public class Checkpointer extends Actor {
 
     private final Partition partition;
     private final CheckpointSettings settings;
-    private final Timeline timeline;
+    private final CheckpointHistory timeline;
 
     private long origin;
     private int captured;
@@ -51,14 +51,14 @@ public class Checkpointer extends Actor {
     private Timer next;
 
     /// A checkpoint that is not durable yet.
-    record Writing(Point point, Disk.Transfer transfer) {}
+    record Writing(Point point, NodeDisk.Transfer transfer) {}
 
     Checkpointer(Partition partition, CheckpointSettings settings) {
         super(partition.id() + ".checkpointer", partition.host());
         this.partition = partition;
         this.settings = settings;
         this.timeline =
-                new Timeline(
+                new CheckpointHistory(
                         settings.retention().toNanos(), settings.keep().orElse(Integer.MAX_VALUE));
     }
 
@@ -109,7 +109,7 @@ public class Checkpointer extends Actor {
                         ? settings.state().count()
                         : settings.changed(work(now) - base.orElseThrow().work());
         var point = new Point(++captured, now, work(now), bytes, full, false, now);
-        var begun = new Writing(point, new Disk.Transfer(true));
+        var begun = new Writing(point, new NodeDisk.Transfer(true));
         writing = Optional.of(begun);
         Kronos.observe(new CheckpointBegun(partition.id(), point.number(), bytes));
         partition.standStill(settings.blocking());
@@ -249,7 +249,7 @@ public class Checkpointer extends Actor {
 
     private void read(List<Point> chain) {
         isReading = true;
-        var transfer = new Disk.Transfer(false);
+        var transfer = new NodeDisk.Transfer(false);
         long nanos =
                 settings.restart().toNanos() + chain.stream().mapToLong(this::timeToRead).sum();
         host().storage()
@@ -265,7 +265,7 @@ public class Checkpointer extends Actor {
     }
 
     /// Completes a restore once the disk has read the chain of checkpoints.
-    private void read(List<Point> chain, Disk.Transfer transfer) {
+    private void read(List<Point> chain, NodeDisk.Transfer transfer) {
         isReading = false;
         if (transfer.hasFailed()) {
             fail(RestoreFailure.DISK_ERROR);

@@ -94,7 +94,7 @@ public final class Journal implements Resident {
         if (settings.blocking()) {
             host.block();
         }
-        var transfer = new Disk.Transfer(true);
+        var transfer = new NodeDisk.Transfer(true);
         host.storage()
                 .take(
                         transfer,
@@ -104,7 +104,7 @@ public final class Journal implements Resident {
     }
 
     /// Handles the completion of a flush.
-    public void flushed(List<Entry> batch, Disk.Transfer transfer) {
+    public void flushed(List<Entry> batch, NodeDisk.Transfer transfer) {
         if (leaving != batch) {
             return;
         }

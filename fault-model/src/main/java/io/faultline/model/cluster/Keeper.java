@@ -38,7 +38,7 @@ public final class Keeper extends Actor {
     private final PartitionId id;
     private final Optional<Duration> lag;
     private final List<Keeper> all;
-    private final Copies copies;
+    private final BucketCopyCounter copies;
 
     // Durable state: each bucket's last known placement, the time up to which its writes are
     // complete here, and the order with which each bucket that was copied here arrived.
@@ -73,7 +73,7 @@ public final class Keeper extends Actor {
             List<Bucket> buckets,
             Optional<Duration> lag,
             List<Keeper> all,
-            Copies copies) {
+            BucketCopyCounter copies) {
         super(partition.id() + ".keeper", partition.host());
         this.partition = partition;
         this.id = partition.id();
@@ -96,7 +96,7 @@ public final class Keeper extends Actor {
             Function<PartitionId, List<Bucket>> buckets,
             Optional<Duration> lag) {
         var all = new ArrayList<Keeper>();
-        var copies = new Copies();
+        var copies = new BucketCopyCounter();
         for (var partition : partitions) {
             var keeper = new Keeper(partition, buckets.apply(partition.id()), lag, all, copies);
             partition.host().house(keeper);

@@ -62,7 +62,7 @@ public class Node implements Host {
     private final List<Slowdown> unfelt = new ArrayList<>();
     private final Server processor;
     private final Server uplink;
-    private final Disk storage;
+    private final NodeDisk storage;
     private final NodeClock clock;
 
     private Consumer<Node> watcher = _ -> {};
@@ -97,7 +97,7 @@ public class Node implements Host {
         var simulation = network.simulation();
         this.processor = new Server(simulation);
         this.uplink = new Server(simulation);
-        this.storage = new Disk(simulation);
+        this.storage = new NodeDisk(simulation);
         this.clock = new NodeClock(simulation, () -> residents.forEach(Resident::clockChanged));
     }
 
@@ -403,7 +403,7 @@ public class Node implements Host {
 
     /// Its disk, for what takes time to be written and read.
     @NonEvent
-    public Disk storage() {
+    public NodeDisk storage() {
         return storage;
     }
 

@@ -54,7 +54,7 @@ public final class Partition extends Actor {
     // Whom it serves, and how.
     private List<Clientele> clients = List.of();
     private Discipline discipline = Discipline.QUEUE;
-    private Optional<WorkerPool> workers = Optional.empty();
+    private Optional<ShardWorkerPool> workers = Optional.empty();
     private Optional<Journal> journal = Optional.empty();
 
     private int entities;
@@ -218,7 +218,7 @@ public final class Partition extends Actor {
     public void serve(List<Clientele> clients, Discipline discipline, Optional<Workers> workers) {
         this.clients = List.copyOf(clients);
         this.discipline = discipline;
-        this.workers = workers.map(each -> new WorkerPool(each, host()));
+        this.workers = workers.map(each -> new ShardWorkerPool(each, host()));
     }
 
     /// Has what operations write stored before they are done.
@@ -473,7 +473,7 @@ public final class Partition extends Actor {
             Kronos.observe(new OperationRejected(id));
             return false;
         }
-        var refusal = workers.flatMap(WorkerPool::refusal);
+        var refusal = workers.flatMap(ShardWorkerPool::refusal);
         if (refusal.isPresent()) {
             operations.end();
             Kronos.observe(shed.apply(refusal.get()));
@@ -486,7 +486,7 @@ public final class Partition extends Actor {
                         : done;
         if (workers.isPresent()) {
             long now = Kronos.currentTime();
-            workers.get().take(new WorkerPool.Job(now, work.nanos(), deadline, turn, worked));
+            workers.get().take(new ShardWorkerPool.Job(now, work.nanos(), deadline, turn, worked));
         } else if (discipline == Discipline.QUEUE) {
             host().enqueue(work.nanos(), turn, worked);
         } else {
@@ -522,7 +522,7 @@ public final class Partition extends Actor {
 
     private void operationOver() {
         end();
-        int dropped = workers.map(WorkerPool::next).orElse(0);
+        int dropped = workers.map(ShardWorkerPool::next).orElse(0);
         for (int i = 0; i < dropped; i++) {
             Kronos.observe(new RequestShed(id, ShedCause.EXPIRED));
             end();
@@ -669,7 +669,7 @@ public final class Partition extends Actor {
         }
         cancel(nextHeartbeat);
         cancel(nextArrival);
-        workers.ifPresent(WorkerPool::forget);
+        workers.ifPresent(ShardWorkerPool::forget);
         waitingAtBarrier = false;
         arrivals = 0;
         released = 0;

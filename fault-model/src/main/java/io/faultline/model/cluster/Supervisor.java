@@ -20,7 +20,7 @@ public class Supervisor implements Hosted {
     private final Place place;
 
     /// The supervisor's network endpoint: co-located with its node, but can outlive a crash.
-    private final class Place extends Beside {
+    private final class Place extends ColocatedEndpoint {
 
         Place() {
             super(host);

@@ -34,7 +34,7 @@ public final class Truth {
     private final boolean[] canOnlyFollow;
     private final Majority majority;
     private final List<Pair> pairs = new ArrayList<>();
-    private final List<Parting> partings = new ArrayList<>();
+    private final List<NetworkPartitionState> partings = new ArrayList<>();
     private boolean membersLead;
 
     private static final class Pair {
@@ -107,15 +107,15 @@ public final class Truth {
         all.forEach(node ->
                 sides.computeIfAbsent(network.sides(node), _ -> new ArrayList<>()).add(node));
         var examples = sides.values().stream().map(List::getFirst).toList();
-        var closed = new ArrayList<Parting.Way>();
+        var closed = new ArrayList<NetworkPartitionState.Way>();
         for (int from = 0; from < examples.size(); from++) {
             for (int to = 0; to < examples.size(); to++) {
                 if (!network.connects(examples.get(from), examples.get(to))) {
-                    closed.add(new Parting.Way(from, to));
+                    closed.add(new NetworkPartitionState.Way(from, to));
                 }
             }
         }
-        new Parting(
+        new NetworkPartitionState(
                         new SimTime(Kronos.currentTime()),
                         sides.values().stream()
                                 .map(side -> side.stream().map(Node::id).toList())
@@ -126,7 +126,7 @@ public final class Truth {
 
     /// How the network was cut until now, in order of time; nothing if it never was. This is in no
     /// trace.
-    public List<Parting> partings() {
+    public List<NetworkPartitionState> partings() {
         return Collections.unmodifiableList(partings);
     }
 

@@ -35,8 +35,8 @@ public record Bertier(
                         value = "the time added to the margin after each false suspicion",
                         byDefault = "500ms")
                 Duration step,
-        @Unwrapped Listening listening)
-        implements SettledDetector {
+        @Unwrapped HeartbeatSettings listening)
+        implements StandardHeartbeatDetector {
 
     public Bertier {
         Require.atLeast(1, "window", window);

@@ -31,7 +31,7 @@ public class GossipMember extends GroupMember {
 
     private long beats;
 
-    GossipMember(Gossip settings, Group group, int self, List<GossipMember> all) {
+    GossipMember(Gossip settings, MemberGroup group, int self, List<GossipMember> all) {
         super(group, self);
         this.settings = settings;
         this.all = all;

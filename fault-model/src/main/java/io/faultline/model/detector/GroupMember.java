@@ -12,16 +12,17 @@ import java.util.List;
 import java.util.function.BiFunction;
 
 /// Base class of the actors that run the gossip and SWIM failure detectors, one for each member of
-/// a [Group]. It places the members on their nodes, starts them, and restarts them after a crash.
+/// a [MemberGroup]. It places the members on their nodes, starts them, and restarts them after a
+/// crash.
 @Entity
 abstract class GroupMember extends Actor {
 
-    final Group group;
+    final MemberGroup group;
     final int self;
     boolean hasBegun;
 
     /// @param self its number in the group
-    GroupMember(Group group, int self) {
+    GroupMember(MemberGroup group, int self) {
         super(group.seat(self).name(), group.seat(self).host());
         this.group = group;
         this.self = self;
@@ -30,7 +31,8 @@ abstract class GroupMember extends Actor {
     /// Creates the members of a group on their nodes.
     ///
     /// @param make creates a member from its number and the list of all members
-    static <M extends GroupMember> void settle(Group group, BiFunction<Integer, List<M>, M> make) {
+    static <M extends GroupMember> void settle(
+            MemberGroup group, BiFunction<Integer, List<M>, M> make) {
         var members = new ArrayList<M>();
         var all = Collections.unmodifiableList(members);
         for (int self = 0; self < group.size(); self++) {

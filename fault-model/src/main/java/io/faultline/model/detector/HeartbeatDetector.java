@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 /// A failure detector that suspects a shard when its heartbeats or probe responses stop. The
 /// implementations differ mainly in their [Tolerance], the rule for how long a silence may last.
 public sealed interface HeartbeatDetector extends FailureDetector
-        permits HeartbeatTimeout, SettledDetector, Session, Probe, OwnHeartbeatDetector {
+        permits HeartbeatTimeout, StandardHeartbeatDetector, Session, Probe, OwnHeartbeatDetector {
 
     /// The number of punctual heartbeats after which a detector is in its steady state.
     int FEW = 10;
@@ -22,8 +22,8 @@ public sealed interface HeartbeatDetector extends FailureDetector
     Duration check();
 
     /// The schedule of those checks for the monitors on a node.
-    default Looks looks(Node host) {
-        return new Looks(check().toNanos());
+    default CheckSchedule looks(Node host) {
+        return new CheckSchedule(check().toNanos());
     }
 
     /// Which actors monitor the heartbeats of a shard.

@@ -28,7 +28,7 @@ public abstract class HeartbeatMonitor extends Listener {
     private static final long NEVER = Long.MIN_VALUE;
 
     private final HeartbeatDetector settings;
-    private final Looks looks;
+    private final CheckSchedule looks;
     private final Tolerance[] tolerances;
     private final int[] watched;
     private final long[] lastHeard;
@@ -159,7 +159,7 @@ public abstract class HeartbeatMonitor extends Listener {
 
     /// Introduces it to others who watch.
     @NonEvent
-    void meet(Colleagues colleagues) {
+    void meet(PeerMonitorDirectory colleagues) {
         prober.ifPresent(asking -> asking.meet(colleagues));
     }
 

@@ -1,7 +1,7 @@
 package io.faultline.model.detector;
 
-import io.faultline.model.detector.swim.Stamina;
+import io.faultline.model.detector.swim.RetransmitLimit;
 
 /// The scenario setting for when a SWIM member stops gossiping an update: after a number of
 /// transmissions ([Counted]) or at random ([Coin]).
-public sealed interface Interest extends Stamina permits Counted, Coin {}
+public sealed interface Interest extends RetransmitLimit permits Counted, Coin {}

@@ -20,14 +20,15 @@ public enum Members {
     ///
     /// @param hosts the node of each shard, in rank order
     /// @param coordinator the coordinator's node, which gets an additional, last member
-    Group of(List<Node> hosts, Node coordinator) {
-        var seats = new ArrayList<Group.Seat>();
+    MemberGroup of(List<Node> hosts, Node coordinator) {
+        var seats = new ArrayList<MemberGroup.Seat>();
         var ranks = IntStream.range(0, hosts.size()).boxed().toList();
         if (this == PARTITIONS) {
             for (int rank : ranks) {
                 var partition = new PartitionId(rank);
                 seats.add(
-                        new Group.Seat(partition + "/member", hosts.get(rank), List.of(partition)));
+                        new MemberGroup.Seat(
+                                partition + "/member", hosts.get(rank), List.of(partition)));
             }
         } else {
             for (var host : hosts.stream().distinct().toList()) {
@@ -36,11 +37,11 @@ public enum Members {
                                 .filter(rank -> hosts.get(rank) == host)
                                 .map(PartitionId::new)
                                 .toList();
-                seats.add(new Group.Seat(host + "/agent", host, own));
+                seats.add(new MemberGroup.Seat(host + "/agent", host, own));
             }
         }
         var last = this == PARTITIONS ? "/member" : "/agent";
-        seats.add(new Group.Seat(coordinator + last, coordinator, List.of()));
-        return new Group(seats, hosts.size());
+        seats.add(new MemberGroup.Seat(coordinator + last, coordinator, List.of()));
+        return new MemberGroup(seats, hosts.size());
     }
 }

@@ -25,8 +25,8 @@ public record MissedHeartbeats(
                         "the number of recent heartbeats in which misses are counted, including the"
                                 + " one now due; default: misses must be consecutive")
                 Optional<Integer> window,
-        @Unwrapped Listening listening)
-        implements SettledDetector {
+        @Unwrapped HeartbeatSettings listening)
+        implements StandardHeartbeatDetector {
 
     public MissedHeartbeats {
         Require.atLeast(1, "misses", misses);

@@ -25,8 +25,8 @@ public record NfdE(
                         value = "the number of recent heartbeats used to predict the next arrival",
                         byDefault = "1000")
                 int window,
-        @Unwrapped Listening listening)
-        implements SettledDetector {
+        @Unwrapped HeartbeatSettings listening)
+        implements StandardHeartbeatDetector {
 
     public NfdE {
         Require.notNegative("margin", margin);

@@ -18,8 +18,8 @@ import java.time.Duration;
                 + " synchronised clocks")
 public record NfdS(
         @Setting(value = "how late a heartbeat may arrive", byDefault = "2500ms") Duration shift,
-        @Unwrapped Listening listening)
-        implements SettledDetector {
+        @Unwrapped HeartbeatSettings listening)
+        implements StandardHeartbeatDetector {
 
     public NfdS {
         Require.notNegative("shift", shift);

@@ -28,13 +28,13 @@ public class PeerMonitor extends HeartbeatMonitor {
     private final PartitionId self;
     private final AccusationCollector jury;
     private final Optional<Votes> votes;
-    private final Optional<Ballots> ballots;
+    private final Optional<AccusationTally> ballots;
     private final boolean isReplica;
     private final int[] watched;
     private final int[] strikes;
     private final Timer[] again;
     private int said;
-    private Colleagues colleagues = Colleagues.NONE;
+    private PeerMonitorDirectory colleagues = PeerMonitorDirectory.NONE;
     private long withdrawsUntil = NEVER; // what its clock will have counted then
 
     /// @param self the partition on whose behalf it listens
@@ -66,7 +66,8 @@ public class PeerMonitor extends HeartbeatMonitor {
         this.again = new Timer[watched.length];
         this.ballots =
                 votes.filter(Votes::areCountedByWatchers)
-                        .map(_ -> new Ballots(jury.needed() - (isReplica ? 0 : 1), watched));
+                        .map(_ ->
+                                new AccusationTally(jury.needed() - (isReplica ? 0 : 1), watched));
     }
 
     /// A watcher for a replica: it has no vote, but can find that most agree.
@@ -100,7 +101,7 @@ public class PeerMonitor extends HeartbeatMonitor {
 
     @Override
     @NonEvent
-    void meet(Colleagues colleagues) {
+    void meet(PeerMonitorDirectory colleagues) {
         super.meet(colleagues);
         this.colleagues = colleagues;
     }
@@ -247,7 +248,7 @@ public class PeerMonitor extends HeartbeatMonitor {
         forget();
         Arrays.fill(strikes, UNTOLD);
         said = 0;
-        ballots.ifPresent(Ballots::forget);
+        ballots.ifPresent(AccusationTally::forget);
     }
 
     @Override

@@ -41,8 +41,8 @@ public record PhiAccrual(
                         "the longest interval included in the estimate; default: all intervals that"
                                 + " raised no suspicion are included")
                 Optional<Duration> longest,
-        @Unwrapped Listening listening)
-        implements SettledDetector {
+        @Unwrapped HeartbeatSettings listening)
+        implements StandardHeartbeatDetector {
 
     private static final int FIRST_GUESS = 4;
 

@@ -88,8 +88,8 @@ public record Probe(
 
     /// Each node checks with its own phase.
     @Override
-    public Looks looks(Node host) {
-        return new Looks(check.toNanos(), host.phase(check));
+    public CheckSchedule looks(Node host) {
+        return new CheckSchedule(check.toNanos(), host.phase(check));
     }
 
     @Override

@@ -35,7 +35,7 @@ public class Prober extends Actor {
     private final int[] missed;
 
     private List<Partition> partitions = List.of();
-    private Colleagues colleagues = Colleagues.NONE;
+    private PeerMonitorDirectory colleagues = PeerMonitorDirectory.NONE;
     private RandomStream choices;
     private boolean hasStarted;
 
@@ -69,7 +69,7 @@ public class Prober extends Actor {
 
     /// Supplies the directory of the other watchers.
     @NonEvent
-    void meet(Colleagues colleagues) {
+    void meet(PeerMonitorDirectory colleagues) {
         this.colleagues = colleagues;
     }
 

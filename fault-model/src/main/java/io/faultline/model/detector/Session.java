@@ -63,20 +63,20 @@ public record Session(
 
     @Override
     public Tolerance tolerance() {
-        return new End(new Looks(relay.toNanos()));
+        return new End(new CheckSchedule(relay.toNanos()));
     }
 
     @Override
     public Tolerance tolerance(Node host) {
-        return new End(new Looks(relay.toNanos(), host.phase(relay)));
+        return new End(new CheckSchedule(relay.toNanos(), host.phase(relay)));
     }
 
     private final class End implements Tolerance {
 
-        private final Looks relays;
+        private final CheckSchedule relays;
         private long suspicion;
 
-        private End(Looks relays) {
+        private End(CheckSchedule relays) {
             this.relays = relays;
         }
 

@@ -7,7 +7,7 @@ import io.faultline.model.cluster.Node;
 import io.faultline.model.cluster.Partition;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.detector.swim.Order;
-import io.faultline.model.detector.swim.SuspicionTime;
+import io.faultline.model.detector.swim.SuspicionTimeout;
 import io.faultline.model.recovery.Coordinator;
 
 import java.time.Duration;
@@ -100,8 +100,8 @@ public record Swim(
     }
 
     /// Returns the suspicion timeout for a group size.
-    SuspicionTime suspicionTime(int members) {
-        return SuspicionTime.of(members, suspicion, guard().longest(), heartbeat.toNanos());
+    SuspicionTimeout suspicionTime(int members) {
+        return SuspicionTimeout.of(members, suspicion, guard().longest(), heartbeat.toNanos());
     }
 
     /// Assumes 1,000 members. A member is very unlikely to go unprobed for this many periods.

@@ -8,14 +8,14 @@ import io.faultline.kernel.random.RandomStream;
 import io.faultline.model.Turn;
 import io.faultline.model.cluster.Node;
 import io.faultline.model.cluster.PartitionId;
-import io.faultline.model.detector.swim.Health;
+import io.faultline.model.detector.swim.DisseminationQueue;
+import io.faultline.model.detector.swim.LocalHealth;
+import io.faultline.model.detector.swim.MemberStatusTable;
+import io.faultline.model.detector.swim.MembershipUpdate;
 import io.faultline.model.detector.swim.Order;
-import io.faultline.model.detector.swim.Roster;
-import io.faultline.model.detector.swim.Rumours;
-import io.faultline.model.detector.swim.Standing;
 import io.faultline.model.detector.swim.Suspicion;
-import io.faultline.model.detector.swim.SuspicionTime;
-import io.faultline.model.detector.swim.Word;
+import io.faultline.model.detector.swim.SuspicionTimeout;
+import io.faultline.model.detector.swim.SwimStatus;
 import io.faultline.model.network.Message;
 import io.faultline.model.network.SwimMessage;
 
@@ -34,11 +34,11 @@ public class SwimMember extends GroupMember {
 
     private final Swim settings;
     private final List<SwimMember> all;
-    private final SuspicionTime suspicionTime;
-    private final Roster roster;
-    private final Health health;
+    private final SuspicionTimeout suspicionTime;
+    private final MemberStatusTable roster;
+    private final LocalHealth health;
     private final RandomStream random;
-    private final Rumours rumours;
+    private final DisseminationQueue rumours;
     private final Order.Rounds rounds;
     private final Suspicion[] suspicions;
     private final Timer[] ends;
@@ -57,7 +57,7 @@ public class SwimMember extends GroupMember {
     public interface Hearer {
 
         /// Called when the member's status for a shard changes.
-        void told(PartitionId partition, Standing standing);
+        void told(PartitionId partition, SwimStatus standing);
     }
 
     /// The state of the member's current probe.
@@ -80,16 +80,16 @@ public class SwimMember extends GroupMember {
     /// An indirect probe on behalf of another member.
     private record Errand(int from, long number) {}
 
-    SwimMember(Swim settings, Group group, int self, List<SwimMember> all) {
+    SwimMember(Swim settings, MemberGroup group, int self, List<SwimMember> all) {
         super(group, self);
         int members = group.size();
         this.settings = settings;
         this.all = all;
         this.suspicionTime = settings.suspicionTime(members);
-        this.roster = new Roster(members);
-        this.health = new Health(settings.guard().health());
+        this.roster = new MemberStatusTable(members);
+        this.health = new LocalHealth(settings.guard().health());
         this.random = Kronos.random("swim/" + this);
-        this.rumours = new Rumours(settings.interest(), members, random);
+        this.rumours = new DisseminationQueue(settings.interest(), members, random);
         this.rounds = settings.order().new Rounds(random);
         this.suspicions = new Suspicion[members];
         this.ends = new Timer[members];
@@ -107,7 +107,7 @@ public class SwimMember extends GroupMember {
     public void tell(Hearer hearer) {
         hearers.add(hearer);
         for (int member = 0; member < all.size(); member++) {
-            if (roster.standing(member) != Standing.ALIVE) {
+            if (roster.standing(member) != SwimStatus.ALIVE) {
                 for (var partition : group.seat(member).partitions()) {
                     hearer.told(partition, roster.standing(member));
                 }
@@ -123,7 +123,7 @@ public class SwimMember extends GroupMember {
 
     /// This member's status for the member that represents a shard.
     @NonEvent
-    public Standing standing(PartitionId partition) {
+    public SwimStatus standing(PartitionId partition) {
         return roster.standing(group.of(partition));
     }
 
@@ -157,21 +157,21 @@ public class SwimMember extends GroupMember {
 
     private void ping(int target, long number) {
         boolean isWarned =
-                settings.guard().buddy() && roster.standing(target) == Standing.SUSPECTED;
+                settings.guard().buddy() && roster.standing(target) == SwimStatus.SUSPECTED;
         var warning =
                 isWarned
                         ? Optional.of(
-                                new Word(
+                                new MembershipUpdate(
                                         target,
-                                        Standing.SUSPECTED,
+                                        SwimStatus.SUSPECTED,
                                         roster.incarnation(target),
                                         self))
-                        : Optional.<Word>empty();
+                        : Optional.<MembershipUpdate>empty();
         var words = rumours.next(settings.words(), warning);
         send(all.get(target), new SwimMessage.Ping(about(target), self, number, words));
     }
 
-    private List<Word> words() {
+    private List<MembershipUpdate> words() {
         return rumours.next(settings.words(), Optional.empty());
     }
 
@@ -217,8 +217,10 @@ public class SwimMember extends GroupMember {
             health.suffer(over.asked - over.nacks);
         }
         int target = over.target;
-        if (roster.standing(target) != Standing.DEAD) {
-            hear(new Word(target, Standing.SUSPECTED, roster.incarnation(target), self));
+        if (roster.standing(target) != SwimStatus.DEAD) {
+            hear(
+                    new MembershipUpdate(
+                            target, SwimStatus.SUSPECTED, roster.incarnation(target), self));
         }
     }
 
@@ -284,7 +286,7 @@ public class SwimMember extends GroupMember {
         }
     }
 
-    private void hear(Word word) {
+    private void hear(MembershipUpdate word) {
         int member = word.member();
         if (member == self) {
             contradict(word);
@@ -292,8 +294,8 @@ public class SwimMember extends GroupMember {
         }
         var before = roster.standing(member);
         if (!roster.hear(word)) {
-            if (word.standing() == Standing.SUSPECTED
-                    && before == Standing.SUSPECTED
+            if (word.standing() == SwimStatus.SUSPECTED
+                    && before == SwimStatus.SUSPECTED
                     && word.incarnation() == roster.incarnation(member)
                     && suspicions[member].confirm(word.by())) {
                 pass(word);
@@ -302,7 +304,7 @@ public class SwimMember extends GroupMember {
             return;
         }
         pass(word);
-        if (word.standing() == Standing.SUSPECTED) {
+        if (word.standing() == SwimStatus.SUSPECTED) {
             suspicions[member] = new Suspicion(suspicionTime, host().clock().counted(), word.by());
             awaitEnd(member);
         } else if (ends[member] != null) {
@@ -315,11 +317,11 @@ public class SwimMember extends GroupMember {
         }
     }
 
-    private void contradict(Word word) {
-        if (word.standing() != Standing.ALIVE && word.incarnation() >= incarnation) {
+    private void contradict(MembershipUpdate word) {
+        if (word.standing() != SwimStatus.ALIVE && word.incarnation() >= incarnation) {
             incarnation = word.incarnation() + 1;
             health.suffer(1);
-            pass(new Word(self, Standing.ALIVE, incarnation, self));
+            pass(new MembershipUpdate(self, SwimStatus.ALIVE, incarnation, self));
         }
     }
 
@@ -334,12 +336,12 @@ public class SwimMember extends GroupMember {
 
     /// Declares a member dead when its suspicion times out.
     public void suspicionOver(int member, int suspected) {
-        hear(new Word(member, Standing.DEAD, suspected, self));
+        hear(new MembershipUpdate(member, SwimStatus.DEAD, suspected, self));
     }
 
     // Dissemination.
 
-    private void pass(Word word) {
+    private void pass(MembershipUpdate word) {
         rumours.add(word);
         if (!settings.gossip().isZero() && (nextGossip == null || !nextGossip.isPending())) {
             scheduleGossip();
@@ -382,7 +384,7 @@ public class SwimMember extends GroupMember {
     private void sync(int other, boolean isAnswer) {
         var words = new ArrayList<>(roster.words(self));
         if (incarnation > 0) {
-            words.add(new Word(self, Standing.ALIVE, incarnation, self));
+            words.add(new MembershipUpdate(self, SwimStatus.ALIVE, incarnation, self));
         }
         send(all.get(other), new SwimMessage.Sync(about(other), self, words, isAnswer));
     }

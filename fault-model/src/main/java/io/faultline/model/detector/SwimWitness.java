@@ -2,7 +2,7 @@ package io.faultline.model.detector;
 
 import io.faultline.kernel.entity.Entity;
 import io.faultline.model.cluster.PartitionId;
-import io.faultline.model.detector.swim.Standing;
+import io.faultline.model.detector.swim.SwimStatus;
 import io.faultline.model.recovery.Coordinator;
 
 /// Reports to a controller whether the [Swim] member on its node considers each shard alive,
@@ -20,7 +20,7 @@ final class SwimWitness extends GroupWitness implements SwimMember.Hearer {
     }
 
     @Override
-    public void told(PartitionId partition, Standing standing) {
+    public void told(PartitionId partition, SwimStatus standing) {
         tell(
                 partition,
                 switch (standing) {
@@ -32,6 +32,6 @@ final class SwimWitness extends GroupWitness implements SwimMember.Hearer {
 
     @Override
     boolean isAlive(PartitionId partition) {
-        return SwimMember.on(host()).standing(partition) == Standing.ALIVE;
+        return SwimMember.on(host()).standing(partition) == SwimStatus.ALIVE;
     }
 }

@@ -6,21 +6,21 @@ import io.faultline.kernel.entity.Kronos;
 import io.faultline.kernel.entity.NonEvent;
 import io.faultline.model.Actor;
 import io.faultline.model.Turn;
+import io.faultline.model.cluster.CorruptibleMonitor;
 import io.faultline.model.cluster.Node;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.cluster.Voter;
-import io.faultline.model.cluster.Witness;
-import io.faultline.model.membership.Change;
+import io.faultline.model.membership.AccusationTable;
 import io.faultline.model.membership.GossipBuffer;
-import io.faultline.model.membership.Hearsay;
+import io.faultline.model.membership.MembershipGossip;
+import io.faultline.model.membership.MembershipGossip.Accusation;
+import io.faultline.model.membership.MembershipGossip.Join;
+import io.faultline.model.membership.MembershipGossip.Note;
+import io.faultline.model.membership.MembershipGossip.Vote;
 import io.faultline.model.membership.MembershipView;
-import io.faultline.model.membership.News;
-import io.faultline.model.membership.News.Accusation;
-import io.faultline.model.membership.News.Join;
-import io.faultline.model.membership.News.Note;
-import io.faultline.model.membership.News.Vote;
-import io.faultline.model.membership.Rings;
+import io.faultline.model.membership.MonitoringRings;
+import io.faultline.model.membership.ViewChange;
 import io.faultline.model.network.Message;
 import io.faultline.model.network.ViewMessage.Answer;
 import io.faultline.model.network.ViewMessage.Question;
@@ -47,7 +47,7 @@ import java.util.stream.IntStream;
 /// The view survives a crash. A restarted member must rejoin, but still votes on the next view:
 /// otherwise no vote could succeed after many simultaneous restarts.
 @Entity
-public class ViewMember extends Actor implements Voter, Witness {
+public class ViewMember extends Actor implements Voter, CorruptibleMonitor {
 
     private static final int[] NONE = {};
 
@@ -55,8 +55,8 @@ public class ViewMember extends Actor implements Voter, Witness {
     private final List<ViewMember> all;
     private final int self;
     private final boolean isObserver;
-    private final Rings rings;
-    private final Hearsay hearsay;
+    private final MonitoringRings rings;
+    private final AccusationTable hearsay;
     private final GossipBuffer gossip;
     private final List<Hearer> hearers = new ArrayList<>();
 
@@ -94,7 +94,7 @@ public class ViewMember extends Actor implements Voter, Witness {
             Views settings,
             Node host,
             int self,
-            Rings rings,
+            MonitoringRings rings,
             MembershipView first,
             List<ViewMember> all) {
         super("view of " + host, host);
@@ -104,7 +104,7 @@ public class ViewMember extends Actor implements Voter, Witness {
         this.isObserver = !first.contains(self);
         this.rings = rings;
         this.view = first;
-        this.hearsay = new Hearsay(rings, settings.committee(), settings.cut(), first);
+        this.hearsay = new AccusationTable(rings, settings.committee(), settings.cut(), first);
         this.gossip = new GossipBuffer(first.size());
     }
 
@@ -112,7 +112,7 @@ public class ViewMember extends Actor implements Voter, Witness {
     static List<ViewMember> settle(Views settings, List<Node> nodes, Node coordinator) {
         var first = MembershipView.first(nodes.size());
         long seed = Kronos.random("views/rings").nextLong();
-        var rings = new Rings(nodes.size() + 1, settings.rings(), seed);
+        var rings = new MonitoringRings(nodes.size() + 1, settings.rings(), seed);
         var members = new ArrayList<ViewMember>();
         var all = Collections.unmodifiableList(members);
         for (int i = 0; i <= nodes.size(); i++) {
@@ -265,9 +265,9 @@ public class ViewMember extends Actor implements Voter, Witness {
     }
 
     /// Returns a dishonest proposal, which removes the first healthy other member.
-    private Change lie(Runnable takesEffect) {
+    private ViewChange lie(Runnable takesEffect) {
         takesEffect.run();
-        return new Change(
+        return new ViewChange(
                 view.members().filter(it -> it != self && isThere(it)).limit(1).boxed().toList(),
                 List.of());
     }
@@ -303,7 +303,7 @@ public class ViewMember extends Actor implements Voter, Witness {
         }
     }
 
-    private void hear(MembershipView theirs, List<News> news) {
+    private void hear(MembershipView theirs, List<MembershipGossip> news) {
         if (theirs != view && theirs.isAfter(view)) {
             install(theirs);
         }
@@ -312,7 +312,7 @@ public class ViewMember extends Actor implements Voter, Witness {
         }
     }
 
-    private void hear(News news, long round) {
+    private void hear(MembershipGossip news, long round) {
         int member = news.member();
         if (news instanceof Accusation accusation && member == self) {
             contradict(accusation, round);
@@ -388,7 +388,7 @@ public class ViewMember extends Actor implements Voter, Witness {
     /// @param left the members to remove; non-members are ignored
     public void change(List<Integer> left, List<Integer> joined) {
         var wanted =
-                new Change(
+                new ViewChange(
                         left.stream().filter(view::contains).toList(),
                         joined.stream()
                                 .filter(member -> !view.contains(member))

@@ -15,8 +15,8 @@ import java.util.Optional;
 
 /// The settings of a view-based membership protocol, used as a failure detector. The nodes agree on
 /// a sequence of membership views. Each node is monitored by its neighbours on several rings; an
-/// accused node is removed from the next view unless it rebuts the accusation in time.
-/// [ViewMember] runs the protocol.
+/// accused node is removed from the next view unless it rebuts the accusation in time. [ViewMember]
+/// runs the protocol.
 @Definition(
         "nodes monitor each other on several rings and agree on membership views: an accused node"
                 + " is suspected, and a node removed from the view is declared failed")

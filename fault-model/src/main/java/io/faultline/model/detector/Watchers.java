@@ -134,14 +134,14 @@ final class Watchers implements HeartbeatListeners {
         for (var partition : partitions) {
             peers.get(partition.id().rank())
                     .ifPresent(monitor -> {
-                        monitor.meet(new Colleagues(peers, replicas, partition.id()));
+                        monitor.meet(new PeerMonitorDirectory(peers, replicas, partition.id()));
                         if (monitor.countsVotes()) {
                             partition.addToAnswers(monitor::tellInPassing);
                         }
                     });
         }
-        replicas.forEach(
-                monitor -> monitor.meet(new Colleagues(peers, replicas, monitor.partition())));
+        replicas.forEach(monitor ->
+                monitor.meet(new PeerMonitorDirectory(peers, replicas, monitor.partition())));
     }
 
     @Override

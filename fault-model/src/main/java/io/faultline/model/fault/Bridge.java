@@ -13,7 +13,7 @@ import java.util.List;
 ///
 /// As in the nemesis of that name of Jepsen.
 @Definition("the network splits into two halves, and only the bridge can reach both")
-@Impacts(Impact.LOSS)
+@Impacts(ImpactCategory.LOSS)
 public record Bridge(
         @Setting(
                         value = "the node or nodes that can reach both halves",
@@ -27,7 +27,7 @@ public record Bridge(
                 Selector half,
         @Setting("the kinds of messages affected; default: all")
                 List<? extends MessageType> messages)
-        implements Fault, SplitFault {
+        implements Fault, NetworkPartitionFault {
 
     private static final int BRIDGE = 0;
 

@@ -12,7 +12,7 @@ import io.faultline.model.cluster.Node;
 @Definition(
         "clocks, and the timers that use them, run fast or slow. When the fault ends, they return"
                 + " to the correct rate but keep their offset")
-@Impacts(Impact.CLOCK_RATE)
+@Impacts(ImpactCategory.CLOCK_RATE)
 public record ClockDrift(
         @Setting("the nodes whose clocks drift") Selector nodes,
         @Setting(

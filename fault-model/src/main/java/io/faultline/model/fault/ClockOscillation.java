@@ -15,7 +15,7 @@ import java.time.Duration;
 ///
 /// A period has 16 steps of the same rate each, that of the sine wave in the middle of the step.
 @Definition("clocks alternately run fast and slow, following a sine wave with 16 steps per period")
-@Impacts(Impact.CLOCK_RATE)
+@Impacts(ImpactCategory.CLOCK_RATE)
 public record ClockOscillation(
         @Setting("the nodes whose clocks oscillate") Selector nodes,
         @Setting("the maximum drift in either direction, in parts per million") int ppm,

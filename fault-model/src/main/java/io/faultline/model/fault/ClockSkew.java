@@ -14,7 +14,7 @@ import java.time.Duration;
 /// It takes effect when an actor on such a node reads the clock. Timers run on unmoved, so where no
 /// actor compares what a clock shows with what it showed before, it never does.
 @Definition("clocks jump forward or back, and the jump is reversed when the fault ends")
-@Impacts(Impact.CLOCK_STEP)
+@Impacts(ImpactCategory.CLOCK_STEP)
 public record ClockSkew(
         @Setting("the nodes whose clocks jump") Selector nodes,
         @Setting("the size of the jump: forward if positive, back if negative") ClockStep by)

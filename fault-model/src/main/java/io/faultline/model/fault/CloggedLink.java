@@ -26,7 +26,7 @@ import java.util.Optional;
 @Definition(
         "messages queue up on links and are delivered when the clog ends: at the end of the fault,"
                 + " or after `clog`. The link is then clear for `free`, and the cycle repeats")
-@Impacts(Impact.DELAY)
+@Impacts(ImpactCategory.DELAY)
 public record CloggedLink(
         @Setting("how long each clog lasts; default: until the fault ends")
                 Optional<Distribution> clog,

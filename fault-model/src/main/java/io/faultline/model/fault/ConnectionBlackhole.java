@@ -13,7 +13,7 @@ import java.util.Optional;
         "one TCP connection loses all packets until the fault ends, while other connections work."
             + " The connection is a random established one, or else the next that opens. Requires"
             + " programs")
-@Impacts(Impact.LOSS)
+@Impacts(ImpactCategory.LOSS)
 public record ConnectionBlackhole(
         @Setting("the hosts of which one connection each is blocked") Selector nodes,
         @Setting("selects the connections with this port at either end; default: any")

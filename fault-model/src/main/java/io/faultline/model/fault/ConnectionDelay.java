@@ -15,7 +15,7 @@ import java.util.Optional;
         "the packets of one TCP connection are delayed in both directions, while other connections"
             + " are not. The connection is a random established one, or else the next that opens."
             + " Requires programs")
-@Impacts(Impact.DELAY)
+@Impacts(ImpactCategory.DELAY)
 public record ConnectionDelay(
         @Setting("the hosts of which one connection each is delayed") Selector nodes,
         @Setting("added to the latency of every packet") Distribution extra,

@@ -3,10 +3,10 @@ package io.faultline.model.fault;
 import io.faultline.model.Definition;
 import io.faultline.model.Setting;
 import io.faultline.model.World;
+import io.faultline.model.cluster.CorruptibleMonitor;
 import io.faultline.model.cluster.Node;
 import io.faultline.model.cluster.Partition;
 import io.faultline.model.cluster.PartitionId;
-import io.faultline.model.cluster.Witness;
 
 import java.time.Duration;
 import java.util.List;
@@ -38,7 +38,7 @@ public record CoverUp(
         var hosts = covered.stream().map(it -> it.host().index()).collect(Collectors.toSet());
         var undo =
                 liars.stream()
-                        .flatMap(node -> node.residents(Witness.class))
+                        .flatMap(node -> node.residents(CorruptibleMonitor.class))
                         .map(witness -> witness.coverUp(Set.copyOf(hosts), effect::take))
                         .toList();
         var timers = new FaultTimers();

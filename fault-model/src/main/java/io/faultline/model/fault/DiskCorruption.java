@@ -3,8 +3,8 @@ package io.faultline.model.fault;
 import io.faultline.model.Definition;
 import io.faultline.model.Setting;
 import io.faultline.model.World;
-import io.faultline.model.cluster.Disk.Defect;
 import io.faultline.model.cluster.Node;
+import io.faultline.model.cluster.NodeDisk.Defect;
 
 /// A fault that silently corrupts all data that nodes write to disk while it lasts. The corruption
 /// is detected only when the data is read.

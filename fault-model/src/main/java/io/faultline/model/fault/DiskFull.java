@@ -3,8 +3,8 @@ package io.faultline.model.fault;
 import io.faultline.model.Definition;
 import io.faultline.model.Setting;
 import io.faultline.model.World;
-import io.faultline.model.cluster.Disk.Defect;
 import io.faultline.model.cluster.Node;
+import io.faultline.model.cluster.NodeDisk.Defect;
 
 /// A fault that fills the disks of some nodes: writes fail while it lasts, but reads still work.
 @Definition(

@@ -7,7 +7,7 @@ import io.faultline.model.cluster.Node;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.observation.Observed.FaultSkipped;
 import io.faultline.model.observation.Observed.FaultTookEffect;
-import io.faultline.model.prediction.ComingFailure;
+import io.faultline.model.prediction.UpcomingFailure;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,7 +24,7 @@ public final class Effect {
     private final FaultAllowance allowance;
     private final Map<String, List<Node>> chosen = new HashMap<>(); // looked up, never iterated
     private int occurrence;
-    private Optional<ComingFailure> expected = Optional.empty();
+    private Optional<UpcomingFailure> expected = Optional.empty();
     private boolean taken;
     private boolean hasEnd;
 
@@ -52,7 +52,7 @@ public final class Effect {
     }
 
     /// Some of those chosen may leave their machines before these fail.
-    void expect(ComingFailure failure) {
+    void expect(UpcomingFailure failure) {
         expected = Optional.of(failure);
     }
 

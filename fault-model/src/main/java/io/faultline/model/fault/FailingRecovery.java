@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /// Attempts to recover partitions fail at the end of a phase.
 @Definition("a given number of recovery attempts for each shard fail at the end of a phase")
-@Impacts(Impact.FAILED_RECOVERY)
+@Impacts(ImpactCategory.FAILED_RECOVERY)
 public record FailingRecovery(
         @Setting("the affected shards; default: all") List<PartitionId> partitions,
         @Setting("the number of attempts that fail for each shard; default: all")

@@ -12,7 +12,7 @@ import java.util.List;
 /// Faults that overlap compose, and each undoes only what it did itself.
 public sealed interface Fault
         permits AddressChange,
-                Blackout,
+                DomainOutage,
                 Bridge,
                 ClockDrift,
                 ClockOscillation,
@@ -57,7 +57,7 @@ public sealed interface Fault
                 Restart,
                 SlowDisk,
                 SlowNode,
-                SplitFault,
+                NetworkPartitionFault,
                 Swizzle,
                 ThreadStarvation,
                 Wipe,

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 @Definition(
         "nodes repeatedly go down and come back, each on its own schedule, by `crash`, `pause` or"
                 + " `isolation` from all other nodes")
-@Impacts(Impact.LOSS)
+@Impacts(ImpactCategory.LOSS)
 public record Flapping(
         @Setting("the nodes that flap") Selector nodes,
         @Setting("how long a node is down in each cycle") Distribution down,

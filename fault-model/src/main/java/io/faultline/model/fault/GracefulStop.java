@@ -15,7 +15,7 @@ import java.util.List;
 @Definition(
         "nodes stop accepting operations, finish their work, notify the coordinator and shut down."
                 + " They restart when the fault ends")
-@Impacts(Impact.STOP)
+@Impacts(ImpactCategory.STOP)
 public record GracefulStop(@Setting("the nodes that are stopped") Selector nodes)
         implements Fault, NodeFault {
 

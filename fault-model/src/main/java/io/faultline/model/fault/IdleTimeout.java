@@ -27,7 +27,7 @@ import java.util.Set;
 @Definition(
         "TCP connections that carry no packet for `idle` are dropped without notice to either end,"
                 + " as by a NAT gateway. They stay dropped after the fault. Requires programs")
-@Impacts(Impact.LOSS)
+@Impacts(ImpactCategory.LOSS)
 public record IdleTimeout(
         @Setting("the hosts whose connections expire") Selector nodes,
         @Setting("how long a connection may be idle; keepalive probes count as packets")

@@ -7,12 +7,12 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /// Declares the effects of a fault type, such as message loss or delay, for code that analyses
-/// traces. See [Impact].
+/// traces. See [ImpactCategory].
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface Impacts {
 
     /// The impacts; empty if the nodes' own observations show the effect, as they do for a pause.
-    Impact[] value();
+    ImpactCategory[] value();
 }

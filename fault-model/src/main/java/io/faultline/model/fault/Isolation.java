@@ -13,13 +13,13 @@ import java.util.List;
 @Definition(
         "the selected nodes can reach each other but not the rest of the cluster. `direction` is"
             + " `both`, `in` (incoming messages are lost) or `out` (outgoing messages are lost)")
-@Impacts(Impact.LOSS)
+@Impacts(ImpactCategory.LOSS)
 public record Isolation(
         @Setting("the nodes that are isolated") Selector nodes,
         @Setting(value = "which messages are lost", byDefault = "both") Direction direction,
         @Setting("the kinds of messages affected; default: all")
                 List<? extends MessageType> messages)
-        implements Fault, SplitFault {
+        implements Fault, NetworkPartitionFault {
 
     /// Which messages between some nodes and the rest are meant.
     public enum Direction {

@@ -19,12 +19,12 @@ import java.util.List;
 @Definition(
         "nodes form a ring in random order; each can reach a majority of the ring, and no two reach"
                 + " the same majority. Nodes outside the ring can reach all nodes")
-@Impacts(Impact.LOSS)
+@Impacts(ImpactCategory.LOSS)
 public record MajoritiesRing(
         @Setting(value = "the nodes of the ring", byDefault = "{ mode: all }") Selector nodes,
         @Setting("the kinds of messages affected; default: all")
                 List<? extends MessageType> messages)
-        implements Fault, SplitFault {
+        implements Fault, NetworkPartitionFault {
 
     private static final int THE_REST = -1;
 

@@ -16,7 +16,7 @@ import java.util.List;
 /// only when it has arrived. If all messages are damaged, of every kind, the nodes are cut off from
 /// each other in truth.
 @Definition("messages are corrupted; receivers detect this by checksum and discard them")
-@Impacts(Impact.LOSS)
+@Impacts(ImpactCategory.LOSS)
 public record MessageCorruption(
         @Setting(value = "the probability that a message is corrupted", byDefault = "100%")
                 Probability chance,

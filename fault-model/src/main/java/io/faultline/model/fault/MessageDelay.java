@@ -12,7 +12,7 @@ import java.util.List;
 /// Messages between nodes take longer (a performance fault). Each draws its own delay, so with one
 /// that varies messages overtake each other.
 @Definition("messages are delayed; the delay is sampled for each message")
-@Impacts(Impact.DELAY)
+@Impacts(ImpactCategory.DELAY)
 public record MessageDelay(
         @Setting("added to the latency of every affected message") Distribution extra,
         @Setting("the kinds of messages affected; default: all")

@@ -20,7 +20,7 @@ import java.util.Optional;
 @Definition(
         "messages are held back, then released in the order sent: each after `longest`, and all"
                 + " that remain when the fault ends")
-@Impacts(Impact.DELAY)
+@Impacts(ImpactCategory.DELAY)
 public record MessageHold(
         @Setting("the maximum time that a message is held back; default: until the fault ends")
                 Optional<Duration> longest,

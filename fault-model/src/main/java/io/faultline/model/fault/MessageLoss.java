@@ -12,7 +12,7 @@ import java.util.List;
 /// Messages between nodes are lost on their way (an omission fault). If all are, of every kind, the
 /// nodes are cut off from each other in truth.
 @Definition("messages are lost at random")
-@Impacts(Impact.LOSS)
+@Impacts(ImpactCategory.LOSS)
 public record MessageLoss(
         @Setting(value = "the probability that a message is lost", byDefault = "100%")
                 Probability chance,

@@ -14,7 +14,7 @@ import java.util.List;
 ///
 /// Reliable kinds are not spared, since each message of theirs travels for itself.
 @Definition("some messages are delayed by `window`, so that later messages overtake them")
-@Impacts(Impact.DELAY)
+@Impacts(ImpactCategory.DELAY)
 public record MessageReordering(
         @Setting(value = "the probability that a message is delayed", byDefault = "100%")
                 Probability chance,

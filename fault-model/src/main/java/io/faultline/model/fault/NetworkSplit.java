@@ -16,7 +16,7 @@ import java.util.List;
 @Definition(
         "no messages pass between the groups of nodes. Unlisted nodes form an additional, last"
                 + " group. With `oneWay`, messages still pass from earlier groups to later ones")
-@Impacts(Impact.LOSS)
+@Impacts(ImpactCategory.LOSS)
 public record NetworkSplit(
         @Setting("the groups of nodes") List<List<NodeId>> groups,
         @Setting(
@@ -27,7 +27,7 @@ public record NetworkSplit(
                 boolean oneWay,
         @Setting("the kinds of messages affected; default: all")
                 List<? extends MessageType> messages)
-        implements Fault, SplitFault {
+        implements Fault, NetworkPartitionFault {
 
     private static final int THE_REST = Integer.MAX_VALUE;
 

@@ -15,13 +15,13 @@ import java.util.stream.Stream;
 /// After Alfatafta, Alkhatib, Alquraan and Al-Kiswany, *Toward a generic fault tolerance technique
 /// for partial network partitioning* (OSDI 2020).
 @Definition("two groups of nodes cannot reach each other; all other nodes reach both")
-@Impacts(Impact.LOSS)
+@Impacts(ImpactCategory.LOSS)
 public record PartialSplit(
         @Setting("the nodes of one group") Selector one,
         @Setting("the nodes of the other group") Selector other,
         @Setting("the kinds of messages affected; default: all")
                 List<? extends MessageType> messages)
-        implements Fault, SplitFault {
+        implements Fault, NetworkPartitionFault {
 
     private static final int THE_REST = 0;
 

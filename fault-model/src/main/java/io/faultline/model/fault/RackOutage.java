@@ -12,10 +12,10 @@ import java.util.List;
                 + " immediately and restart when the fault ends")
 @Impacts({})
 public record RackOutage(@Setting("the racks that lose power") List<String> racks)
-        implements Fault, Blackout {
+        implements Fault, DomainOutage {
 
     public RackOutage {
-        racks = Blackout.named("rack-outage", racks);
+        racks = DomainOutage.named("rack-outage", racks);
     }
 
     @Override

@@ -14,13 +14,13 @@ import java.util.List;
 @Definition(
         "racks cannot reach each other, even within a zone; unlisted racks form one additional"
                 + " group")
-@Impacts(Impact.LOSS)
+@Impacts(ImpactCategory.LOSS)
 public record RackSplit(
         @Setting("the racks that are cut off from all others; default: every rack")
                 List<String> racks,
         @Setting("the kinds of messages affected; default: all")
                 List<? extends MessageType> messages)
-        implements Fault, SplitFault {
+        implements Fault, NetworkPartitionFault {
 
     @Override
     public Cut cut(World world, Effect effect) {

@@ -12,10 +12,10 @@ import java.util.List;
                 + " immediately and restart when the fault ends")
 @Impacts({})
 public record RegionOutage(@Setting("the regions that lose power") List<String> regions)
-        implements Fault, Blackout {
+        implements Fault, DomainOutage {
 
     public RegionOutage {
-        regions = Blackout.named("region-outage", regions);
+        regions = DomainOutage.named("region-outage", regions);
     }
 
     @Override

@@ -12,13 +12,13 @@ import java.util.List;
 /// The regions fall apart: no message crosses from one to another. Regions that are not named form
 /// one more together.
 @Definition("regions cannot reach each other; unlisted regions form one additional group")
-@Impacts(Impact.LOSS)
+@Impacts(ImpactCategory.LOSS)
 public record RegionSplit(
         @Setting("the regions that are cut off from all others; default: every region")
                 List<String> regions,
         @Setting("the kinds of messages affected; default: all")
                 List<? extends MessageType> messages)
-        implements Fault, SplitFault {
+        implements Fault, NetworkPartitionFault {
 
     @Override
     public Cut cut(World world, Effect effect) {

@@ -1,7 +1,7 @@
 package io.faultline.model.fault;
 
+import io.faultline.model.RegexLiteral;
 import io.faultline.model.Setting;
-import io.faultline.model.Sought;
 
 import java.util.Optional;
 
@@ -37,7 +37,7 @@ public record RoleRule(
                     throw new IllegalArgumentException(
                             "listensOn must be a port from 1 to %s; got %s".formatted(PORTS, port));
                 });
-        printed.ifPresent(Sought::in);
-        until.ifPresent(Sought::in);
+        printed.ifPresent(RegexLiteral::in);
+        until.ifPresent(RegexLiteral::in);
     }
 }

@@ -2,12 +2,12 @@ package io.faultline.model.fault;
 
 import io.faultline.kernel.Trace;
 import io.faultline.kernel.entity.Kronos;
-import io.faultline.model.Casting;
-import io.faultline.model.Others;
 import io.faultline.model.Part;
 import io.faultline.model.PartContext;
+import io.faultline.model.RegexLiteral;
+import io.faultline.model.RemainingKeys;
+import io.faultline.model.RoleRegistry;
 import io.faultline.model.Setting;
-import io.faultline.model.Sought;
 import io.faultline.model.observation.Observed.NodeCrashed;
 import io.faultline.model.observation.ProgramObserved;
 import io.faultline.model.observation.ProgramObserved.PortClosed;
@@ -31,7 +31,7 @@ import java.util.function.Predicate;
 /// During a run it tracks each program's open ports and output, so that faults can target the
 /// current holder of a role.
 public record Roles(
-        @Others @Setting("the rule that identifies the role with this name")
+        @RemainingKeys @Setting("the rule that identifies the role with this name")
                 Map<String, RoleRule> rules)
         implements Part {
 
@@ -47,11 +47,11 @@ public record Roles(
     public void install(PartContext context) {
         var cast = new Cast();
         Kronos.onObservation(cast::see);
-        context.shared(Casting.class, () -> cast);
+        context.shared(RoleRegistry.class, () -> cast);
     }
 
     /// Calls a reader after each entry of a finished trace that may change a program's roles.
-    public void replay(Trace trace, BiConsumer<Trace.Entry, Casting> reader) {
+    public void replay(Trace trace, BiConsumer<Trace.Entry, RoleRegistry> reader) {
         var cast = new Cast();
         for (var entry : trace.only(ProgramObserved.class, NodeCrashed.class)) {
             cast.see(entry);
@@ -60,7 +60,7 @@ public record Roles(
     }
 
     /// Tracks from observations which programs have which roles.
-    final class Cast implements Casting {
+    final class Cast implements RoleRegistry {
         private final Map<String, Shown> programs = new HashMap<>(); // looked up, never iterated
         private final List<Speech> speeches =
                 rules.entrySet().stream().flatMap(rule -> Speech.of(rule).stream()).toList();
@@ -79,8 +79,8 @@ public record Roles(
                         .map(begin ->
                                 new Speech(
                                         role.getKey(),
-                                        Sought.meant(begin),
-                                        rule.until().map(Sought::meant).orElse(_ -> false)));
+                                        RegexLiteral.meant(begin),
+                                        rule.until().map(RegexLiteral::meant).orElse(_ -> false)));
             }
         }
 

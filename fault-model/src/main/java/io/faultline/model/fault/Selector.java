@@ -1,9 +1,9 @@
 package io.faultline.model.fault;
 
 import io.faultline.kernel.random.RandomStream;
-import io.faultline.model.Changed;
 import io.faultline.model.Kind;
 import io.faultline.model.Probability;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Require;
 import io.faultline.model.Setting;
 import io.faultline.model.Shorthand;
@@ -97,7 +97,7 @@ public record Selector(
 
     /// Nodes with partitions, as many as a mode says.
     public static Selector of(Mode mode) {
-        return Changed.in(NOBODY, "mode", Optional.of(mode));
+        return RecordCopier.in(NOBODY, "mode", Optional.of(mode));
     }
 
     /// Whether nothing is said: an empty list.

@@ -17,7 +17,7 @@ import java.time.Duration;
 @Definition(
         "all work takes `factor` times as long, plus `overhead` per task; handling a message and"
                 + " sending a heartbeat count as tasks")
-@Impacts(Impact.SLOWNESS)
+@Impacts(ImpactCategory.SLOWNESS)
 public record SlowNode(
         @Setting("the nodes that are slow") Selector nodes,
         @Setting("the slowdown factor for all work") double factor,

@@ -27,7 +27,7 @@ import java.util.List;
 @Definition(
         "all links of the nodes are clogged, one node after another at random times, then unclogged"
                 + " in a different random order")
-@Impacts(Impact.DELAY)
+@Impacts(ImpactCategory.DELAY)
 public record Swizzle(
         @Setting("the nodes that are clogged") Selector nodes,
         @Setting(

@@ -15,7 +15,7 @@ import io.faultline.model.cluster.Node;
 @Definition(
         "all work takes `needed` / `available` times as long, as if it were shared equally among"
                 + " the threads")
-@Impacts(Impact.SLOWNESS)
+@Impacts(ImpactCategory.SLOWNESS)
 public record ThreadStarvation(
         @Setting("the nodes that have too few threads") Selector nodes,
         @Setting("the number of threads that remain available") int available,

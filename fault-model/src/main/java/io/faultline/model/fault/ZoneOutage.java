@@ -12,10 +12,10 @@ import java.util.List;
                 + " immediately and restart when the fault ends")
 @Impacts({})
 public record ZoneOutage(@Setting("the zones that lose power") List<String> zones)
-        implements Fault, Blackout {
+        implements Fault, DomainOutage {
 
     public ZoneOutage {
-        zones = Blackout.named("zone-outage", zones);
+        zones = DomainOutage.named("zone-outage", zones);
     }
 
     @Override

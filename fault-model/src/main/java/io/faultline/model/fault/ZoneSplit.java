@@ -12,13 +12,13 @@ import java.util.List;
 /// The zones fall apart: no message crosses from one to another. Zones that are not named form one
 /// more together.
 @Definition("zones cannot reach each other; unlisted zones form one additional group")
-@Impacts(Impact.LOSS)
+@Impacts(ImpactCategory.LOSS)
 public record ZoneSplit(
         @Setting("the zones that are cut off from all others; default: every zone")
                 List<String> zones,
         @Setting("the kinds of messages affected; default: all")
                 List<? extends MessageType> messages)
-        implements Fault, SplitFault {
+        implements Fault, NetworkPartitionFault {
 
     @Override
     public Cut cut(World world, Effect effect) {

@@ -94,7 +94,7 @@ public final class RequestLog {
         }
     }
 
-    public Requests requests() {
-        return new Requests(attempts, transactions);
+    public RecordedRequests requests() {
+        return new RecordedRequests(attempts, transactions);
     }
 }

@@ -28,7 +28,7 @@ import java.util.Set;
 @Entity
 public class Scheduler extends Actor implements StatusListener {
 
-    private final Plan plan;
+    private final JobPlacement plan;
     private final Set<PartitionId> unhealthy = new HashSet<>(); // asked for members
     private final List<Job> stranded = new ArrayList<>();
     private final Jobs settings;
@@ -37,7 +37,7 @@ public class Scheduler extends Actor implements StatusListener {
     Scheduler(Node host, Jobs settings, List<PartitionId> partitions) {
         super("scheduler", host);
         this.settings = settings;
-        this.plan = new Plan(settings, partitions);
+        this.plan = new JobPlacement(settings, partitions);
     }
 
     /// Sets the job runners, in rank order.

@@ -36,7 +36,7 @@ import java.util.stream.Collectors;
 @Entity
 abstract class Candidate extends Actor {
 
-    private final Council council;
+    private final ElectionGroup council;
     private final PartitionId rank;
 
     private Optional<Reign> reign = Optional.empty();
@@ -59,7 +59,7 @@ abstract class Candidate extends Actor {
         }
     }
 
-    Candidate(Node host, Council council) {
+    Candidate(Node host, ElectionGroup council) {
         super("member " + host, host);
         this.council = council;
         this.rank = new PartitionId(host.index());
@@ -71,7 +71,7 @@ abstract class Candidate extends Actor {
 
     // Helpers for subclasses.
 
-    final Council council() {
+    final ElectionGroup council() {
         return council;
     }
 

@@ -11,7 +11,7 @@ import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.cluster.Voter;
 import io.faultline.model.detector.ViewMember;
 import io.faultline.model.membership.MembershipView;
-import io.faultline.model.membership.Poll;
+import io.faultline.model.membership.VoteTally;
 import io.faultline.model.network.LeadershipMessage.Ballot;
 import io.faultline.model.network.LeadershipMessage.Proposal;
 import io.faultline.model.network.Message;
@@ -38,7 +38,7 @@ final class Delegate extends Actor implements ViewMember.Hearer, Voter, Proposer
     private long proposed;
     private Optional<Lie> lie = Optional.empty();
 
-    private record Asked(Poll poll, Duration later, Timer end) {}
+    private record Asked(VoteTally poll, Duration later, Timer end) {}
 
     private record Lie(int times, Runnable takesEffect) {}
 
@@ -78,7 +78,7 @@ final class Delegate extends Actor implements ViewMember.Hearer, Voter, Proposer
                         settings.timeout().toNanos(),
                         Turn.TIMER.of(rank()),
                         () -> this.timeOver(number));
-        polls.put(number, new Asked(new Poll(view.number(), committee, needed), later, end));
+        polls.put(number, new Asked(new VoteTally(view.number(), committee, needed), later, end));
         for (int member : committee) {
             send(all.get(member), new Proposal(host().id(), number, view.number(), isSound));
         }
@@ -105,14 +105,14 @@ final class Delegate extends Actor implements ViewMember.Hearer, Voter, Proposer
     }
 
     /// Executes an approved proposal, unless the view has changed.
-    public void act(long number, Poll poll) {
+    public void act(long number, VoteTally poll) {
         if (host().isUp()) {
             boolean isValid = view().number() == poll.view();
             observe(number, poll, isValid ? Outcome.DONE : Outcome.OUTDATED);
         }
     }
 
-    private void observe(long number, Poll poll, Outcome outcome) {
+    private void observe(long number, VoteTally poll, Outcome outcome) {
         Kronos.observe(
                 new ProposalDecided(host().id(), number, poll.view(), outcome, poll.votes()));
     }

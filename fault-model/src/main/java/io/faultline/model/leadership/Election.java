@@ -119,6 +119,7 @@ public record Election(
 
     @Override
     public void install(PartContext context) {
-        new Council(context, handover, first, (node, council) -> new Elector(node, this, council));
+        new ElectionGroup(
+                context, handover, first, (node, council) -> new Elector(node, this, council));
     }
 }

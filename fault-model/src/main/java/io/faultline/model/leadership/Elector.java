@@ -36,11 +36,11 @@ final class Elector extends Candidate {
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final Election settings;
-    private Ballot ballot = new Ballot();
-    private Ballot saved = ballot; // on the disk, if it takes its time
+    private VoterState ballot = new VoterState();
+    private VoterState saved = ballot; // on the disk, if it takes its time
     private int disk = 1;
     private final Optional<Journal> journal;
-    private final OpenEntries entries;
+    private final UncommittedEntries entries;
     private final BitSet votes = new BitSet();
     private final LastHeard answered;
 
@@ -61,11 +61,11 @@ final class Elector extends Candidate {
         LEADER
     }
 
-    Elector(Node host, Election settings, Council council) {
+    Elector(Node host, Election settings, ElectionGroup council) {
         super(host, council);
         this.settings = settings;
         this.journal = settings.flush().map(flush -> new Journal(this + ".election", host, flush));
-        this.entries = new OpenEntries(council.majority());
+        this.entries = new UncommittedEntries(council.majority());
         this.answered = new LastHeard(council.size());
     }
 
@@ -95,8 +95,8 @@ final class Elector extends Candidate {
         election = Optional.of(whileUp(nanos, in(Turn.TIMER), () -> this.waitedEnough()));
     }
 
-    private Ticks ticks() {
-        return Ticks.of(host(), settings.tick());
+    private TickClock ticks() {
+        return TickClock.of(host(), settings.tick());
     }
 
     /// Handles the election timeout of a follower or a candidate.
@@ -442,7 +442,7 @@ final class Elector extends Candidate {
     public void nodeRestarted() {
         if (disk != host().disk()) {
             disk = host().disk();
-            ballot = new Ballot();
+            ballot = new VoterState();
             saved = ballot.copy();
         }
         hasVote = settings.probation().isZero();

@@ -35,7 +35,7 @@ import java.util.Optional;
 final class Heir extends Candidate implements ViewMember.Hearer, Registrant {
 
     private final ViewOrder settings;
-    private final Choice choice;
+    private final ViewLeaderRule choice;
     private final Optional<ProcessRegistry> registry;
 
     private boolean isCutOff;
@@ -43,7 +43,7 @@ final class Heir extends Candidate implements ViewMember.Hearer, Registrant {
     private Optional<Timer> broadcast = Optional.empty();
     private Optional<Timer> attempt = Optional.empty();
 
-    Heir(Node host, ViewOrder settings, Council council) {
+    Heir(Node host, ViewOrder settings, ElectionGroup council) {
         super(host, council);
         this.settings = settings;
         this.choice = settings.choice();
@@ -98,7 +98,7 @@ final class Heir extends Candidate implements ViewMember.Hearer, Registrant {
     /// Leads, follows or steps down, as the view requires.
     private void consider(MembershipView view, boolean isMember) {
         var first = isMember ? choice.of(view, host().clock().read()) : Optional.<Lead>empty();
-        if (isMember && first.isEmpty() && choice instanceof Choice.Found) {
+        if (isMember && first.isEmpty() && choice instanceof ViewLeaderRule.Found) {
             stand();
         }
         if (first.isEmpty() || first.get().member() != index()) {
@@ -143,7 +143,7 @@ final class Heir extends Candidate implements ViewMember.Hearer, Registrant {
         }
         if (candidate < index()) {
             pass(candidacy);
-        } else if (candidate == index() && choice instanceof Choice.Found found) {
+        } else if (candidate == index() && choice instanceof ViewLeaderRule.Found found) {
             found.lead(new Lead(index(), candidacy.view()));
             considerAgain();
         }
@@ -154,7 +154,7 @@ final class Heir extends Candidate implements ViewMember.Hearer, Registrant {
         switch (message) {
             case Candidacy candidacy -> weigh(candidacy);
             case LeaderAnnounced(var leader, var term) -> {
-                if (choice instanceof Choice.Found found
+                if (choice instanceof ViewLeaderRule.Found found
                         && ViewMember.on(host()).view().number() >= term) {
                     found.lead(new Lead(council().member(leader).index(), term));
                     considerAgain();

@@ -62,7 +62,7 @@ public record Lease(
     public void install(PartContext context) {
         var store = context.house(new LeaseStore(context.coordinator().host(), lasts));
         var council =
-                new Council(
+                new ElectionGroup(
                         context,
                         handover,
                         first,

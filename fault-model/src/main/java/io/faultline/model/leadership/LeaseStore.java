@@ -27,7 +27,7 @@ final class LeaseStore extends Actor {
     private long term;
     private long ends;
     private Optional<Timer> end = Optional.empty();
-    private Council council;
+    private ElectionGroup council;
 
     /// @param lasts the duration of a lease, on this node's clock
     LeaseStore(Node host, Duration lasts) {
@@ -37,7 +37,7 @@ final class LeaseStore extends Actor {
 
     /// Sets the members that may request the lease.
     @NonEvent
-    public void meet(Council council) {
+    public void meet(ElectionGroup council) {
         this.council = council;
     }
 

@@ -24,7 +24,7 @@ public record LowestId(
 
     @Override
     public void install(PartContext context) {
-        new Council(
+        new ElectionGroup(
                 context,
                 handover,
                 Optional.empty(),

@@ -52,7 +52,7 @@ final class Ranked extends Candidate {
         }
     }
 
-    Ranked(Node host, Presence settings, Order order, Council council) {
+    Ranked(Node host, Presence settings, Order order, ElectionGroup council) {
         super(host, council);
         this.settings = settings;
         this.order = order;

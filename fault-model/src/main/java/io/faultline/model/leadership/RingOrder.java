@@ -4,7 +4,7 @@ import io.faultline.model.Definition;
 import io.faultline.model.PartContext;
 import io.faultline.model.Setting;
 import io.faultline.model.membership.Hash;
-import io.faultline.model.membership.MemberOrder;
+import io.faultline.model.membership.LeaderOrder;
 
 import java.time.Duration;
 import java.util.BitSet;
@@ -29,7 +29,7 @@ public record RingOrder(
 
     @Override
     public void install(PartContext context) {
-        new Council(
+        new ElectionGroup(
                 context,
                 handover,
                 Optional.empty(),
@@ -43,6 +43,6 @@ public record RingOrder(
         for (int i = 1; i < words.length; i++) {
             key = Hash.mixed(key) ^ words[i];
         }
-        return MemberOrder.RING_HASH.first(view, key);
+        return LeaderOrder.RING_HASH.first(view, key);
     }
 }

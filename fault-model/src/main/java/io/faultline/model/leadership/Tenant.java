@@ -32,7 +32,7 @@ final class Tenant extends Candidate {
     private Optional<Timer> question = Optional.empty();
     private Optional<Timer> end = Optional.empty();
 
-    Tenant(Node host, Lease settings, LeaseStore store, Council council) {
+    Tenant(Node host, Lease settings, LeaseStore store, ElectionGroup council) {
         super(host, council);
         this.settings = settings;
         this.store = store;

@@ -6,7 +6,7 @@ import io.faultline.model.PartContext;
 import io.faultline.model.Require;
 import io.faultline.model.Setting;
 import io.faultline.model.Turn;
-import io.faultline.model.membership.MemberOrder;
+import io.faultline.model.membership.LeaderOrder;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,12 +45,12 @@ public record ViewOrder(
     }
 
     /// Creates one member's rule for picking the leader.
-    Choice choice() {
+    ViewLeaderRule choice() {
         return switch (order) {
-            case RING_HASH -> new Choice.First(MemberOrder.RING_HASH);
-            case SORTED_ID -> new Choice.First(MemberOrder.SORTED_ID);
-            case ELECTION -> new Choice.Elected(pause.toNanos());
-            case RING_ELECTION -> new Choice.Found();
+            case RING_HASH -> new ViewLeaderRule.First(LeaderOrder.RING_HASH);
+            case SORTED_ID -> new ViewLeaderRule.First(LeaderOrder.SORTED_ID);
+            case ELECTION -> new ViewLeaderRule.Elected(pause.toNanos());
+            case RING_ELECTION -> new ViewLeaderRule.Found();
         };
     }
 
@@ -68,7 +68,7 @@ public record ViewOrder(
                         .forEach(node ->
                                 delegates.add(
                                         context.house(new Delegate(node, decides, delegates)))));
-        new Council(
+        new ElectionGroup(
                 context,
                 handover,
                 Optional.empty(),

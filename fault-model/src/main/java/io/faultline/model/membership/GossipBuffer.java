@@ -9,9 +9,9 @@ public final class GossipBuffer {
 
     private final int lasts;
     private final List<Item> items = new ArrayList<>();
-    private List<News> told = List.of();
+    private List<MembershipGossip> told = List.of();
 
-    private record Item(News news, long until) {}
+    private record Item(MembershipGossip news, long until) {}
 
     /// @param members the size of the group
     public GossipBuffer(int members) {
@@ -19,7 +19,7 @@ public final class GossipBuffer {
     }
 
     /// Adds an event, starting in the given round.
-    public void add(News news, long round) {
+    public void add(MembershipGossip news, long round) {
         items.removeIf(item -> item.news.equals(news));
         items.add(new Item(news, round + lasts));
         told = items.stream().map(Item::news).toList();
@@ -33,7 +33,7 @@ public final class GossipBuffer {
     }
 
     /// The events to send now.
-    public List<News> told() {
+    public List<MembershipGossip> told() {
         return told;
     }
 

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /// A numbered, agreed set of group members, as in virtual synchrony. Each view is derived from its
-/// predecessor by a [Change].
+/// predecessor by a [ViewChange].
 ///
 /// The leader and the committee are functions of the sequence of views, so all members compute the
 /// same ones without communication.
@@ -18,8 +18,8 @@ public final class MembershipView {
 
     private final long number;
     private final BitSet members;
-    private final Change change;
-    private final Map<MemberOrder, Lead> leads = new EnumMap<>(MemberOrder.class);
+    private final ViewChange change;
+    private final Map<LeaderOrder, Lead> leads = new EnumMap<>(LeaderOrder.class);
     private List<Integer> committee = List.of();
     private MembershipView next;
 
@@ -28,7 +28,7 @@ public final class MembershipView {
     /// @param since the first of the consecutive views that this member has led
     public record Lead(int member, long since) {}
 
-    private MembershipView(long number, BitSet members, Change change) {
+    private MembershipView(long number, BitSet members, ViewChange change) {
         this.number = number;
         this.members = members;
         this.change = change;
@@ -38,22 +38,22 @@ public final class MembershipView {
     public static MembershipView first(int size) {
         var members = new BitSet(size);
         members.set(0, size);
-        var first = new MembershipView(1, members, Change.NONE);
-        for (var order : MemberOrder.values()) {
+        var first = new MembershipView(1, members, ViewChange.NONE);
+        for (var order : LeaderOrder.values()) {
             first.leads.put(order, new Lead(order.first(members, 1), 1));
         }
         return first;
     }
 
     /// Returns the successor view after a change. Removing a non-member has no effect.
-    public MembershipView next(Change change) {
+    public MembershipView next(ViewChange change) {
         if (next == null || !next.change.equals(change)) {
             next = changed(change);
         }
         return next;
     }
 
-    private MembershipView changed(Change change) {
+    private MembershipView changed(ViewChange change) {
         var rest = (BitSet) members.clone();
         change.left().forEach(rest::clear);
         change.joined().forEach(joiner -> rest.set(joiner.member()));
@@ -73,7 +73,7 @@ public final class MembershipView {
     }
 
     /// The difference from the previous view.
-    public Change change() {
+    public ViewChange change() {
         return change;
     }
 
@@ -98,7 +98,7 @@ public final class MembershipView {
     }
 
     /// The leader under an order; its member is -1 if the view is empty.
-    public Lead lead(MemberOrder order) {
+    public Lead lead(LeaderOrder order) {
         return leads.get(order);
     }
 

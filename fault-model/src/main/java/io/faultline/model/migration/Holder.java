@@ -6,7 +6,7 @@ import io.faultline.kernel.entity.NonEvent;
 import io.faultline.model.Actor;
 import io.faultline.model.Turn;
 import io.faultline.model.cluster.Bucket;
-import io.faultline.model.cluster.Copies;
+import io.faultline.model.cluster.BucketCopyCounter;
 import io.faultline.model.cluster.Partition;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.network.Message;
@@ -52,7 +52,7 @@ public final class Holder extends Actor {
     private final PartitionId id;
     private final Migration settings;
     private final List<Holder> all;
-    private final Shelf shelf;
+    private final MigrationStore shelf;
     private final SortedMap<Integer, Long> served = new TreeMap<>(); // in which epoch
     private long numbers;
     private long proposed;
@@ -64,13 +64,13 @@ public final class Holder extends Actor {
             Migration settings,
             List<Bucket> buckets,
             List<Holder> all,
-            Copies copies) {
+            BucketCopyCounter copies) {
         super(partition.id() + ".holder", partition.host());
         this.partition = partition;
         this.id = partition.id();
         this.settings = settings;
         this.all = all;
-        this.shelf = new Shelf(id, buckets, copies);
+        this.shelf = new MigrationStore(id, buckets, copies);
         shelf.owned().forEach(bucket -> served.put(bucket.id(), bucket.epoch()));
     }
 
@@ -82,7 +82,7 @@ public final class Holder extends Actor {
 
     /// The durable state.
     @NonEvent
-    Shelf shelf() {
+    MigrationStore shelf() {
         return shelf;
     }
 
@@ -342,7 +342,7 @@ public final class Holder extends Actor {
             return;
         }
         before.ifPresent(this::forget);
-        var pledge = new Pledge(proposal, Kronos.currentTime());
+        var pledge = new PreparedMigration(proposal, Kronos.currentTime());
         if (shelf.promise(pledge)) {
             Kronos.observe(new BucketCopied(bucket.id(), id));
         }
@@ -351,7 +351,7 @@ public final class Holder extends Actor {
         awaitOutcome(pledge);
     }
 
-    private void awaitOutcome(Pledge pledge) {
+    private void awaitOutcome(PreparedMigration pledge) {
         pledge.inquiry =
                 Optional.of(
                         whileUp(
@@ -361,11 +361,11 @@ public final class Holder extends Actor {
     }
 
     /// Asks the owner for the outcome of a migration that is still in doubt.
-    public void inquire(Pledge pledge) {
+    public void inquire(PreparedMigration pledge) {
         ask(pledge);
     }
 
-    private void ask(Pledge pledge) {
+    private void ask(PreparedMigration pledge) {
         var owner = pledge.proposal.owner();
         tell(owner, new Inquiry(owner, id, pledge.proposal));
         awaitOutcome(pledge);
@@ -381,7 +381,7 @@ public final class Holder extends Actor {
         }
     }
 
-    private void forget(Pledge pledge) {
+    private void forget(PreparedMigration pledge) {
         shelf.release(pledge);
         settled(pledge.proposal, pledge.since, MigrationOutcome.ABORTED);
     }

@@ -8,7 +8,7 @@ import io.faultline.model.Require;
 import io.faultline.model.Setting;
 import io.faultline.model.Turn;
 import io.faultline.model.bucket.BucketMap;
-import io.faultline.model.cluster.Copies;
+import io.faultline.model.cluster.BucketCopyCounter;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -81,7 +81,7 @@ public record Migration(
         var holders = new ArrayList<Holder>();
         context.onMeeting(partitions -> {
             var map = new BucketMap(context.topology(), spread, 0);
-            var copies = new Copies();
+            var copies = new BucketCopyCounter();
             for (var partition : partitions) {
                 var buckets = map.of(partition.id());
                 holders.add(context.house(new Holder(partition, this, buckets, holders, copies)));

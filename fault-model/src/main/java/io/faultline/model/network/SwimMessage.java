@@ -1,7 +1,7 @@
 package io.faultline.model.network;
 
 import io.faultline.model.cluster.PartitionId;
-import io.faultline.model.detector.swim.Word;
+import io.faultline.model.detector.swim.MembershipUpdate;
 
 import java.util.List;
 
@@ -12,7 +12,7 @@ import java.util.List;
 public sealed interface SwimMessage extends Message {
 
     /// The piggybacked membership updates.
-    List<Word> words();
+    List<MembershipUpdate> words();
 
     @Override
     default MessageKind kind() {
@@ -20,30 +20,32 @@ public sealed interface SwimMessage extends Message {
     }
 
     /// A direct probe.
-    record Ping(PartitionId partition, int from, long number, List<Word> words)
+    record Ping(PartitionId partition, int from, long number, List<MembershipUpdate> words)
             implements SwimMessage {}
 
     /// The response to a probe.
-    record Ack(PartitionId partition, long number, List<Word> words) implements SwimMessage {}
+    record Ack(PartitionId partition, long number, List<MembershipUpdate> words)
+            implements SwimMessage {}
 
     /// Asks the receiver to probe `target` on the sender's behalf.
-    record PingRequest(PartitionId partition, int target, int from, long number, List<Word> words)
+    record PingRequest(
+            PartitionId partition, int target, int from, long number, List<MembershipUpdate> words)
             implements SwimMessage {}
 
     /// Reports that the target of an indirect probe has not responded.
     record Nack(PartitionId partition, long number) implements SwimMessage {
         @Override
-        public List<Word> words() {
+        public List<MembershipUpdate> words() {
             return List.of();
         }
     }
 
     /// Carries only membership updates.
-    record Gossip(PartitionId partition, List<Word> words) implements SwimMessage {}
+    record Gossip(PartitionId partition, List<MembershipUpdate> words) implements SwimMessage {}
 
     /// A push-pull exchange of the full membership state.
     ///
     /// @param isAnswer whether this is the response to another `Sync`
-    record Sync(PartitionId partition, int from, List<Word> words, boolean isAnswer)
+    record Sync(PartitionId partition, int from, List<MembershipUpdate> words, boolean isAnswer)
             implements SwimMessage {}
 }

@@ -1,8 +1,8 @@
 package io.faultline.model.network;
 
 import io.faultline.model.cluster.PartitionId;
+import io.faultline.model.membership.MembershipGossip;
 import io.faultline.model.membership.MembershipView;
-import io.faultline.model.membership.News;
 
 import java.util.List;
 
@@ -27,12 +27,12 @@ public sealed interface ViewMessage extends Message {
     /// A probe.
     ///
     /// @param round the round in which it is sent
-    record Question(int from, long round, MembershipView view, List<News> news)
+    record Question(int from, long round, MembershipView view, List<MembershipGossip> news)
             implements ViewMessage {}
 
     /// The response to a probe.
     ///
     /// @param round the round of the probe
-    record Answer(int from, long round, MembershipView view, List<News> news)
+    record Answer(int from, long round, MembershipView view, List<MembershipGossip> news)
             implements ViewMessage {}
 }

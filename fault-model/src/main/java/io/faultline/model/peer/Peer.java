@@ -5,10 +5,10 @@ import io.faultline.kernel.entity.Kronos;
 import io.faultline.kernel.entity.NonEvent;
 import io.faultline.model.Actor;
 import io.faultline.model.Turn;
+import io.faultline.model.cluster.CorruptibleMonitor;
 import io.faultline.model.cluster.Node;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.cluster.PartitionId;
-import io.faultline.model.cluster.Witness;
 import io.faultline.model.membership.LastHeard;
 import io.faultline.model.network.Message;
 import io.faultline.model.network.NetworkView;
@@ -44,9 +44,9 @@ import java.util.Set;
 ///
 /// It keeps a membership view, and the time at which it last heard from each peer. If it hears from
 /// less than a quorum, it opens a [PeerIncident] for the silent peers and escalates through
-/// [Remedies]. A message from any one of those peers readmits their whole group.
+/// [RemedyEscalation]. A message from any one of those peers readmits their whole group.
 @Entity
-public final class Peer extends Actor implements Witness {
+public final class Peer extends Actor implements CorruptibleMonitor {
 
     private static final long HOUSEKEEPING = Duration.ofSeconds(30).toNanos();
     private static final long FIRST_WAIT = Duration.ofMillis(100).toNanos();
@@ -66,7 +66,7 @@ public final class Peer extends Actor implements Witness {
     private final List<BitSet> apart = new ArrayList<>();
     private final List<BitSet> givenUp = new ArrayList<>();
     private final List<PeerIncident> incidents = new ArrayList<>();
-    private final Strikes strikes = new Strikes();
+    private final OffenceCounter strikes = new OffenceCounter();
     private final Map<Integer, Long> newest = new HashMap<>(); // never iterated
     private long found;
 
@@ -304,7 +304,8 @@ public final class Peer extends Actor implements Witness {
     private void open(Trouble trouble, BitSet affected, boolean isStuck) {
         int total = participants().cardinality();
         var remedy =
-                Remedies.against(trouble, affected.cardinality(), total, settings.strictMajority());
+                RemedyEscalation.against(
+                        trouble, affected.cardinality(), total, settings.strictMajority());
         var incident = new PeerIncident(++found, trouble, affected, remedy, isStuck, now());
         incidents.add(incident);
         Kronos.observe(
@@ -402,7 +403,7 @@ public final class Peer extends Actor implements Witness {
         } else if (isOver) {
             Kronos.observe(new RemedyFailed(host().id(), incident.number, incident.remedy));
             if (++incident.failures < settings.attempts()) {
-                incident.remedy = Remedies.after(incident.remedy);
+                incident.remedy = RemedyEscalation.after(incident.remedy);
                 begin(incident);
             } else {
                 incidents.remove(incident);
@@ -460,7 +461,7 @@ public final class Peer extends Actor implements Witness {
         for (var incident : incidents) {
             if (incident.affected.get(peer)
                     && !incident.isStuck
-                    && Remedies.awaitsContact(incident.remedy)) {
+                    && RemedyEscalation.awaitsContact(incident.remedy)) {
                 wasApart |=
                         incident.outcome != Outcome.SUCCEEDED
                                 && incident.remedy == Remedy.SPLIT_BRAIN_RESOLUTION;

@@ -5,8 +5,8 @@ import io.faultline.kernel.entity.Kronos;
 import io.faultline.kernel.entity.NonEvent;
 import io.faultline.model.Actor;
 import io.faultline.model.Turn;
-import io.faultline.model.cluster.Disk;
 import io.faultline.model.cluster.Node;
+import io.faultline.model.cluster.NodeDisk;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -38,7 +38,7 @@ public final class Gauge extends Actor {
         long now = Kronos.currentTime();
         if (storing.isEmpty()) {
             storing = Optional.of(now);
-            var transfer = new Disk.Transfer(true);
+            var transfer = new NodeDisk.Transfer(true);
             host().storage()
                     .take(
                             transfer,
@@ -53,7 +53,7 @@ public final class Gauge extends Actor {
     }
 
     /// Records the end of the disk write, which may have failed.
-    private void stored(Disk.Transfer transfer) {
+    private void stored(NodeDisk.Transfer transfer) {
         if (storing.isPresent()) {
             remember(disk, storing.get(), transfer.hasFailed());
             storing = Optional.empty();

@@ -23,7 +23,7 @@ public final class Oracle {
     /// @param from when the prediction becomes visible
     /// @param until when the machine is predicted to fail
     /// @param failure the failure; for a false alarm, one that never happens
-    private record Omen(Node node, long from, long until, ComingFailure failure) {
+    private record Omen(Node node, long from, long until, UpcomingFailure failure) {
 
         boolean isSeen(Node by, long now) {
             return node == by && from <= now && now < until;
@@ -41,8 +41,8 @@ public final class Oracle {
     }
 
     /// Registers a planned failure of the machines of some nodes.
-    public ComingFailure expect(long at, List<Node> victims) {
-        var failure = new ComingFailure();
+    public UpcomingFailure expect(long at, List<Node> victims) {
+        var failure = new UpcomingFailure();
         last = Math.max(last, at);
         for (var node : victims) {
             all.add(new Omen(node, Math.max(0, at - settings.horizon().toNanos()), at, failure));
@@ -69,22 +69,22 @@ public final class Oracle {
             for (int i = 0; i < alarms; i++) {
                 long from = (long) (chance.nextUniform() * last);
                 var node = nodes.get(chance.nextInt(nodes.size()));
-                omens.add(new Omen(node, from, from + lead(), new ComingFailure()));
+                omens.add(new Omen(node, from, from + lead(), new UpcomingFailure()));
             }
         }
     }
 
     /// The currently predicted failures of a node's machine.
-    List<ComingFailure> foreseen(Node node) {
+    List<UpcomingFailure> foreseen(Node node) {
         return seen(omens, node);
     }
 
     /// The actual failures of a node's machine within the horizon (ground truth).
-    List<ComingFailure> coming(Node node) {
+    List<UpcomingFailure> coming(Node node) {
         return seen(all, node);
     }
 
-    private static List<ComingFailure> seen(List<Omen> omens, Node node) {
+    private static List<UpcomingFailure> seen(List<Omen> omens, Node node) {
         long now = Kronos.currentTime();
         return omens.stream()
                 .filter(omen -> omen.isSeen(node, now))

@@ -2,10 +2,10 @@ package io.faultline.model.prediction;
 
 import io.faultline.kernel.entity.Kronos;
 import io.faultline.kernel.random.Distribution;
-import io.faultline.model.Changed;
 import io.faultline.model.Part;
 import io.faultline.model.PartContext;
 import io.faultline.model.Probability;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Require;
 import io.faultline.model.Setting;
 import io.faultline.model.Turn;
@@ -69,7 +69,7 @@ public record Prediction(
 
     /// Returns these settings with a default for the duration of a move.
     public Prediction taking(Distribution usually) {
-        return Changed.in(this, "takes", Optional.of(takes.orElse(usually)));
+        return RecordCopier.in(this, "takes", Optional.of(takes.orElse(usually)));
     }
 
     /// Whether the oracle's score exceeds the threshold, so that its predictions cause moves.

@@ -60,7 +60,7 @@ public class Relocator extends Actor {
                 .isPresent();
     }
 
-    private void move(List<ComingFailure> foreseen) {
+    private void move(List<UpcomingFailure> foreseen) {
         Kronos.observe(new MoveBegun(host().id()));
         host().move(true);
         long takes =
@@ -74,7 +74,7 @@ public class Relocator extends Actor {
     }
 
     /// Completes the move.
-    private void moved(Duration took, List<ComingFailure> avoided) {
+    private void moved(Duration took, List<UpcomingFailure> avoided) {
         host().move(false);
         host().storage().renew();
         seer.ifPresent(each -> each.gauge().forget());

@@ -147,7 +147,7 @@ public final class Machine {
     ///
     /// @param to the name of the other program in the scenario
     public void send(String to, Object what) {
-        process.outside(() -> process.post(to, new Parcel(name(), what)));
+        process.outside(() -> process.post(to, new AdapterMessage(name(), what)));
     }
 
     /// Sets the message handler, which is called on a dedicated thread with the sender's name and

@@ -1,7 +1,7 @@
 package io.faultline.model.program;
 
 import io.faultline.model.Turn;
-import io.faultline.model.cluster.Disk;
+import io.faultline.model.cluster.NodeDisk;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -91,7 +91,7 @@ public final class MachineDisk {
     public void flush(Duration takes) throws IOException {
         long until = settled + unflushed.size();
         var changed = unflushed.stream().map(Change::name).toList();
-        var transfer = new Disk.Transfer(true);
+        var transfer = new NodeDisk.Transfer(true);
         process.machine()
                 .await(done ->
                         process.host()

@@ -48,7 +48,7 @@ class Process extends Guest {
         this.program = program;
         this.disk = new MachineDisk(this);
         this.network = NameService.of(world).stack(host);
-        this.random = new Dice(Kronos.random("program/" + name));
+        this.random = new SeededRandom(Kronos.random("program/" + name));
     }
 
     @Override
@@ -137,7 +137,9 @@ class Process extends Guest {
 
     @Override
     protected void handle(Message message) {
-        if (machine != null && machine.isUp() && message instanceof Parcel(var from, var what)) {
+        if (machine != null
+                && machine.isUp()
+                && message instanceof AdapterMessage(var from, var what)) {
             machine.arrive(from, here(what));
         }
     }
@@ -148,7 +150,7 @@ class Process extends Guest {
         return machine != null && machine.isUp() && machine.plays(role);
     }
 
-    void post(String to, Parcel parcel) {
+    void post(String to, AdapterMessage parcel) {
         send(world.guest(to), parcel);
     }
 

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Set;
 
 /// Rewrites call sites in the classes of a [Program], in addition to the rewriting that all
-/// simulated programs get. Calls of the simulation context go to [Here], and logger factories to
-/// [Logs].
+/// simulated programs get. Calls of the simulation context go to [KronosStandIn], and logger
+/// factories to [TraceLoggers].
 final class ProgramCalls {
 
-    private static final ClassDesc HERE = ClassDesc.of(Here.class.getName());
-    private static final ClassDesc LOGS = ClassDesc.of(Logs.class.getName());
+    private static final ClassDesc HERE = ClassDesc.of(KronosStandIn.class.getName());
+    private static final ClassDesc LOGS = ClassDesc.of(TraceLoggers.class.getName());
     private static final MethodTypeDesc TRACED = MethodTypeDesc.of(CD_Object, CD_Object, CD_Object);
     private static final Set<String> OF_RUN =
             Set.of("observe", "isInRun", "currentTime", "random", "stop");

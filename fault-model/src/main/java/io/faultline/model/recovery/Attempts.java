@@ -25,8 +25,8 @@ final class Attempts {
     private final RecoverySettings settings;
     private final List<Level> levels;
     private final PhaseWork work;
-    private final Contacts contacts;
-    private final ActorContext context;
+    private final ReachabilityTracker contacts;
+    private final CoordinatorContext context;
     private final Recoveries recoveries;
     private final Recovery[] running;
     private final int[] newest;
@@ -41,8 +41,8 @@ final class Attempts {
             RecoverySettings settings,
             int partitions,
             PhaseWork work,
-            Contacts contacts,
-            ActorContext context,
+            ReachabilityTracker contacts,
+            CoordinatorContext context,
             Recoveries recoveries) {
         this.settings = settings;
         this.levels = settings.strategy().levels(settings);

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /// counts the batches that arrive, and cancels or reorders transfers after failures.
 final class BucketCopies {
 
-    private final ActorContext context;
+    private final CoordinatorContext context;
     private final IntFunction<Bucket> known;
     private final SequencedMap<Long, Copy> open = new LinkedHashMap<>();
     private final Map<Integer, SequencedSet<Copy>> byBucket = new HashMap<>(); // never iterated
@@ -50,7 +50,7 @@ final class BucketCopies {
 
     /// @param known the current assignment of a bucket
     /// @param numbers the source of sequence numbers for the coordinator's bucket messages
-    BucketCopies(ActorContext context, IntFunction<Bucket> known, LongSupplier numbers) {
+    BucketCopies(CoordinatorContext context, IntFunction<Bucket> known, LongSupplier numbers) {
         this.context = context;
         this.known = known;
         this.numbers = numbers;

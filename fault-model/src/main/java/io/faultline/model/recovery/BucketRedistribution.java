@@ -46,12 +46,12 @@ final class BucketRedistribution implements Redistribution {
     private final boolean hasSpread;
     private final Predicate<PartitionId> healthy;
     private final Survivors survivors;
-    private final ActorContext context;
+    private final CoordinatorContext context;
     private final BucketMap map;
     private final BucketCopies copies;
-    private final BucketReplicas replicas;
+    private final ReplicaRebuilder replicas;
     private final boolean isFirstTerm;
-    private final Failovers failovers;
+    private final FailoverTracker failovers;
 
     private final SequencedMap<PartitionId, BucketPlan> recoveries = new LinkedHashMap<>();
     private final List<BucketPlan> gifts = new ArrayList<>();
@@ -72,12 +72,12 @@ final class BucketRedistribution implements Redistribution {
             RecoverySettings settings,
             Topology topology,
             Predicate<PartitionId> healthy,
-            ActorContext context,
+            CoordinatorContext context,
             long earlier) {
         int total = topology.partitions();
         this.costs = settings.transfer().orElse(TransferSettings.NOTHING);
         this.hasSpread = settings.spread().isPresent();
-        this.failovers = new Failovers(settings);
+        this.failovers = new FailoverTracker(settings);
         this.healthy =
                 failovers.areFinal()
                         ? healthy.and(partition -> !failovers.isForgotten(partition))
@@ -87,7 +87,7 @@ final class BucketRedistribution implements Redistribution {
         this.map = new BucketMap(topology, settings.spread(), earlier);
         this.copies = new BucketCopies(context, map::get, () -> ++version);
         this.replicas =
-                new BucketReplicas(
+                new ReplicaRebuilder(
                         map,
                         copies,
                         this.healthy,

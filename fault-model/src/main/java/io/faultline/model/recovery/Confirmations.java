@@ -20,7 +20,7 @@ final class Confirmations {
     Confirmations(
             SuspicionSettings settings,
             int partitions,
-            ActorContext context,
+            CoordinatorContext context,
             Consumer<PartitionId> due) {
         this.settings = settings;
         this.clock = context.host().clock();

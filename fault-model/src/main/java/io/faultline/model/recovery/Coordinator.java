@@ -34,8 +34,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /// A controller: it judges which partitions have failed and whether the others are a quorum. If it
-/// holds the [Mandate] of a term it acts on that: recovers partitions, pauses operations for it,
-/// and leaves to an operator what it cannot mend. Without a mandate it only says what it believes.
+/// holds the [CoordinatorTerm] of a term it acts on that: recovers partitions, pauses operations
+/// for it, and leaves to an operator what it cannot mend. Without a mandate it only says what it
+/// believes.
 ///
 /// There may be several, each with a view of its own ([View], [Confirmations]). What they observe
 /// is told apart by the actor in the trace.
@@ -49,7 +50,7 @@ import java.util.Set;
 @Entity
 public final class Coordinator extends Actor implements FaultHandler {
 
-    private final ControllerRules rules;
+    private final CoordinatorSettings rules;
     private final Topology topology;
     private final View view;
     private final Suspicions suspicions;
@@ -60,7 +61,7 @@ public final class Coordinator extends Actor implements FaultHandler {
     private final Succession succession;
     private final Context context = new Context();
 
-    private Optional<Mandate> mandate = Optional.empty();
+    private Optional<CoordinatorTerm> mandate = Optional.empty();
     private Optional<HeartbeatListeners> lookout = Optional.empty();
     private List<Partition> partitions = List.of();
     private Optional<Actor> balancer = Optional.empty();
@@ -68,7 +69,7 @@ public final class Coordinator extends Actor implements FaultHandler {
     private boolean hasLeft;
 
     /// What its parts do in its name.
-    private final class Context implements ActorContext {
+    private final class Context implements CoordinatorContext {
 
         @Override
         public Node host() {
@@ -116,7 +117,7 @@ public final class Coordinator extends Actor implements FaultHandler {
     /// A controller without a mandate.
     ///
     /// @param name what it is called in the trace
-    public Coordinator(String name, Node host, ControllerRules rules, Topology topology) {
+    public Coordinator(String name, Node host, CoordinatorSettings rules, Topology topology) {
         this(name, host, rules, topology, new Succession());
     }
 
@@ -124,7 +125,7 @@ public final class Coordinator extends Actor implements FaultHandler {
     public Coordinator(
             String name,
             Node host,
-            ControllerRules rules,
+            CoordinatorSettings rules,
             Topology topology,
             Succession succession) {
         super(name, host);
@@ -228,7 +229,7 @@ public final class Coordinator extends Actor implements FaultHandler {
             throw new IllegalStateException(this + " is already the leader in term " + held.term());
         });
         var given =
-                new Mandate(
+                new CoordinatorTerm(
                         term, rules, topology, view, succession.hazards(), context, this::follow);
         succession.last().ifPresent(before -> given.inherit(before.mandate()));
         succession.enter(view, given);
@@ -517,7 +518,7 @@ public final class Coordinator extends Actor implements FaultHandler {
         }
     }
 
-    private Mandate withMandate(Message message) {
+    private CoordinatorTerm withMandate(Message message) {
         return mandate.orElseThrow(
                 () -> new IllegalArgumentException(this + " does not expect " + message));
     }
@@ -525,7 +526,7 @@ public final class Coordinator extends Actor implements FaultHandler {
     @Override
     @NonEvent
     public void nodeRestarted() {
-        mandate.ifPresent(Mandate::restarted);
+        mandate.ifPresent(CoordinatorTerm::restarted);
     }
 
     // What operators do.

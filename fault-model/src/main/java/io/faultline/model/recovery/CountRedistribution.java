@@ -38,11 +38,11 @@ final class CountRedistribution implements Redistribution {
     private final Survivors survivors;
     private final OptionalInt spread;
     private final Optional<TransferSettings> costs;
-    private final Portions portions;
+    private final RecoveryBatches portions;
     private final SequencedMap<PartitionId, Plan> plans = new LinkedHashMap<>();
     private final SequencedSet<Plan> balancing = new LinkedHashSet<>();
     private final SequencedMap<Long, Share> open = new LinkedHashMap<>();
-    private final ActorContext context;
+    private final CoordinatorContext context;
     private List<Mover> movers = List.of();
     private long version;
     private long orders;
@@ -90,9 +90,9 @@ final class CountRedistribution implements Redistribution {
             int partitions,
             int entitiesEach,
             Predicate<PartitionId> healthy,
-            ActorContext context,
+            CoordinatorContext context,
             long earlier,
-            Portions portions) {
+            RecoveryBatches portions) {
         this.placement = new EntityPlacement(partitions, entitiesEach);
         this.survivors = new Survivors(partitions, healthy);
         this.spread = settings.spread().map(OptionalInt::of).orElseGet(OptionalInt::empty);

@@ -9,14 +9,15 @@ import java.util.function.Consumer;
 /// Timers for one purpose, one for each partition, by the clock of the controller's node.
 final class Deadlines {
 
-    private final ActorContext context;
+    private final CoordinatorContext context;
     private final String name;
     private final Consumer<PartitionId> passed;
     private final Timer[] timers;
 
     /// @param name what it is called in an event log that the time is over
     /// @param passed what is done then
-    Deadlines(ActorContext context, int partitions, String name, Consumer<PartitionId> passed) {
+    Deadlines(
+            CoordinatorContext context, int partitions, String name, Consumer<PartitionId> passed) {
         this.context = context;
         this.name = name;
         this.passed = passed;

@@ -20,12 +20,12 @@ interface Pauses {
     static Pauses of(
             RecoverySettings settings,
             Suspicions suspicions,
-            ActorContext context,
+            CoordinatorContext context,
             long earlier,
             IntConsumer timedOut) {
         return settings.stops() == Stops.ALL
                 ? new SharedPause(settings, suspicions, context, earlier, timedOut)
-                : new OwnPauses(suspicions.total(), context, earlier);
+                : new PerShardPauses(suspicions.total(), context, earlier);
     }
 
     /// A recovery enters, and a pause begins if there is none.

@@ -24,16 +24,16 @@ import java.util.function.Consumer;
 /// The part of a controller that admits recoveries by the rules of [RecoveryLock]: it has them wait
 /// no longer than they may, and observes what becomes of them.
 ///
-/// Where there are [Brakes], recoveries wait until nothing holds them back, however long that
-/// takes.
+/// Where there are [RecoveryThrottle], recoveries wait until nothing holds them back, however long
+/// that takes.
 final class Permits {
 
     private final RecoverySettings settings;
     private final RecoveryLock lock;
     private final Deadlines waits;
-    private final ActorContext context;
+    private final CoordinatorContext context;
     private final Callback arbitration;
-    private final Optional<Brakes> brakes;
+    private final Optional<RecoveryThrottle> brakes;
     private final Map<PartitionId, Brake> heldBack = new HashMap<>(); // never iterated
     private Optional<Timer> nextCall = Optional.empty();
     private boolean released;
@@ -44,8 +44,8 @@ final class Permits {
     Permits(
             RecoverySettings settings,
             int partitions,
-            Optional<Brakes> brakes,
-            ActorContext context,
+            Optional<RecoveryThrottle> brakes,
+            CoordinatorContext context,
             Consumer<PartitionId> timedOut,
             Runnable arbitrate) {
         this.settings = settings;

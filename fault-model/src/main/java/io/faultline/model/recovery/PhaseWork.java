@@ -13,10 +13,10 @@ final class PhaseWork {
 
     private final RecoverySettings settings;
     private final Redistribution redistribution;
-    private final Contacts contacts;
-    private final Restorations restorations;
+    private final ReachabilityTracker contacts;
+    private final CheckpointRestores restorations;
     private final List<Hazard> hazards;
-    private final Portions portions;
+    private final RecoveryBatches portions;
     private final boolean standbysSuffice;
     private final BitSet started = new BitSet();
     private final BitSet toBeStarted = new BitSet();
@@ -28,10 +28,10 @@ final class PhaseWork {
     PhaseWork(
             RecoverySettings settings,
             Redistribution redistribution,
-            Contacts contacts,
-            Restorations restorations,
+            ReachabilityTracker contacts,
+            CheckpointRestores restorations,
             List<Hazard> hazards,
-            Portions portions) {
+            RecoveryBatches portions) {
         this.settings = settings;
         this.redistribution = redistribution;
         this.contacts = contacts;

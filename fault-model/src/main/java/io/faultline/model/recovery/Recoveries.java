@@ -36,16 +36,16 @@ final class Recoveries {
     private final Suspicions suspicions;
     private final Electorate electorate;
     private final Redistribution redistribution;
-    private final Optional<Brakes> brakes;
+    private final Optional<RecoveryThrottle> brakes;
     private final Permits permits;
     private final Pauses pauses;
     private final PhaseWork work;
-    private final Contacts contacts;
-    private final Portions portions;
-    private final Consent consent;
+    private final ReachabilityTracker contacts;
+    private final RecoveryBatches portions;
+    private final RecoveryApproval consent;
     private final Attempts attempts;
     private final Backlog backlog = new Backlog();
-    private final ActorContext context;
+    private final CoordinatorContext context;
     private final Callback callWaiters =
             new Callback("go on with", "those held back", this::callWaiters);
     private final Consumer<Change> follow;
@@ -76,10 +76,10 @@ final class Recoveries {
             Redistribution redistribution,
             Pauses pauses,
             PhaseWork work,
-            Contacts contacts,
-            Portions portions,
-            Consent consent,
-            ActorContext context,
+            ReachabilityTracker contacts,
+            RecoveryBatches portions,
+            RecoveryApproval consent,
+            CoordinatorContext context,
             Consumer<Change> follow) {
         this.settings = settings;
         this.view = view;
@@ -88,7 +88,8 @@ final class Recoveries {
         this.redistribution = redistribution;
         this.brakes =
                 settings.brakes()
-                        .map(these -> new Brakes(these, suspicions, topology, heirs(settings)));
+                        .map(these ->
+                                new RecoveryThrottle(these, suspicions, topology, heirs(settings)));
         this.permits =
                 new Permits(
                         settings,

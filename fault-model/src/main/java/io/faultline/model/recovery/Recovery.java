@@ -30,8 +30,8 @@ public class Recovery implements Hosted {
     private final int attempt;
     private final Level level;
     private final PhaseWork work;
-    private final Contacts contacts;
-    private final ActorContext context;
+    private final ReachabilityTracker contacts;
+    private final CoordinatorContext context;
     private final BooleanSupplier givesWay;
     private final Consumer<Boolean> whenOver;
     private final Runnable whenResting;
@@ -50,8 +50,8 @@ public class Recovery implements Hosted {
             int attempt,
             Level level,
             PhaseWork work,
-            Contacts contacts,
-            ActorContext context,
+            ReachabilityTracker contacts,
+            CoordinatorContext context,
             BooleanSupplier givesWay,
             Consumer<Boolean> whenOver,
             Runnable whenResting) {

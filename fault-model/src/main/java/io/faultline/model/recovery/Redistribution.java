@@ -27,9 +27,9 @@ interface Redistribution {
             RecoverySettings settings,
             Topology topology,
             Predicate<PartitionId> healthy,
-            ActorContext context,
+            CoordinatorContext context,
             long earlier,
-            Portions portions) {
+            RecoveryBatches portions) {
         return topology.buckets().isPresent()
                 ? new BucketRedistribution(settings, topology, healthy, context, earlier)
                 : new CountRedistribution(

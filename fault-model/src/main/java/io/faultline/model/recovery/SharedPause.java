@@ -26,7 +26,7 @@ final class SharedPause implements Pauses {
 
     private final RecoverySettings settings;
     private final Suspicions suspicions;
-    private final ActorContext context;
+    private final CoordinatorContext context;
     private final long earlier;
     private final IntConsumer timedOut;
     private final Quiescence quiescence;
@@ -39,7 +39,7 @@ final class SharedPause implements Pauses {
     SharedPause(
             RecoverySettings settings,
             Suspicions suspicions,
-            ActorContext context,
+            CoordinatorContext context,
             long earlier,
             IntConsumer timedOut) {
         this.settings = settings;

@@ -20,7 +20,7 @@ public final class Succession {
     private Optional<Legacy> last = Optional.empty();
 
     /// The state of a coordinator that has taken office.
-    record Legacy(View view, Mandate mandate) {}
+    record Legacy(View view, CoordinatorTerm mandate) {}
 
     Subscribers subscribers() {
         return subscribers;
@@ -46,14 +46,14 @@ public final class Succession {
     }
 
     /// Records that a coordinator takes office, unless one with a later term already has.
-    void enter(View view, Mandate mandate) {
+    void enter(View view, CoordinatorTerm mandate) {
         if (last.filter(legacy -> legacy.mandate.term() > mandate.term()).isEmpty()) {
             last = Optional.of(new Legacy(view, mandate));
         }
     }
 
     /// Whether the coordinator of this term has no successor.
-    boolean isLast(Mandate mandate) {
+    boolean isLast(CoordinatorTerm mandate) {
         return last.filter(legacy -> legacy.mandate == mandate).isPresent();
     }
 }

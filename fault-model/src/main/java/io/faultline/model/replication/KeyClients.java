@@ -6,7 +6,7 @@ import io.faultline.kernel.entity.Kronos;
 import io.faultline.kernel.random.Exponential;
 import io.faultline.model.Rate;
 import io.faultline.model.Turn;
-import io.faultline.model.cluster.Beside;
+import io.faultline.model.cluster.ColocatedEndpoint;
 import io.faultline.model.cluster.Node;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.network.Envelope;
@@ -50,7 +50,7 @@ public final class KeyClients {
     private final List<NavigableMap<Long, Long>> confirmed;
 
     /// The clients' network endpoint.
-    private final class Address extends Beside {
+    private final class Address extends ColocatedEndpoint {
 
         Address(Node node) {
             super(node);

@@ -30,7 +30,7 @@ public final class Replica extends Actor {
 
     private final PartitionId id;
     private final Replication settings;
-    private final Remaining remaining;
+    private final ReplicaCounts remaining;
     private final Optional<Journal> journal;
     private final SortedMap<Integer, Version> stored = new TreeMap<>();
     private final SortedMap<Integer, Version> saved = new TreeMap<>(); // what a crash leaves
@@ -42,7 +42,7 @@ public final class Replica extends Actor {
     private int compared;
     private KeyClients clients;
 
-    Replica(Partition partition, Replication settings, Remaining remaining) {
+    Replica(Partition partition, Replication settings, ReplicaCounts remaining) {
         super(partition.id() + ".replica", partition.host());
         this.id = partition.id();
         this.settings = settings;

@@ -102,7 +102,7 @@ public record Replication(
         var replicas = new ArrayList<Replica>();
         var clients = new ArrayList<KeyClients>();
         context.onMeeting(partitions -> {
-            var remaining = new Remaining(keys);
+            var remaining = new ReplicaCounts(keys);
             for (var partition : partitions) {
                 replicas.add(context.house(new Replica(partition, this, remaining)));
             }
@@ -148,7 +148,7 @@ public record Replication(
     /// The ranks of the shards that hold each key's replicas.
     private List<int[]> sites(Topology topology) {
         var sites =
-                new Sites(
+                new ReplicaPlacer(
                         topology.partitionIds().stream().mapToInt(topology::nodeIndexOf).toArray(),
                         topology.places().values().stream()
                                 .map(this::domain)

@@ -1,7 +1,7 @@
 package io.faultline.model.runtime;
 
 import io.faultline.jdk.Disk;
-import io.faultline.jdk.Folder;
+import io.faultline.jdk.HostFileSystem;
 import io.faultline.jdk.NativeCode;
 import io.faultline.jdk.Platform;
 import io.faultline.jdk.Sockets;
@@ -39,7 +39,7 @@ public final class NodePlatform implements Platform {
     private final IntConsumer ended;
     private final Sockets sockets;
     private final ProgramDisk disk;
-    private final Folder folder;
+    private final HostFileSystem folder;
     private final ThreadWakeups wakeups;
     private final long nanoTimeOrigin;
     private final long startDate;
@@ -251,7 +251,7 @@ public final class NodePlatform implements Platform {
     }
 
     @Override
-    public Folder folder() {
+    public HostFileSystem folder() {
         return folder;
     }
 

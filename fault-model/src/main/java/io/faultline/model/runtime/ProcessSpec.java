@@ -1,8 +1,8 @@
 package io.faultline.model.runtime;
 
-import io.faultline.model.Changed;
 import io.faultline.model.Guest;
 import io.faultline.model.OwnActor;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.World;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.runtime.disk.FileSystemModel;
@@ -140,13 +140,14 @@ public record ProcessSpec(
     /// The same program with the code of one of its versions.
     ProcessSpec in(String version) {
         var code = versions.get(version);
-        return Changed.in(
+        return RecordCopier.in(
                 this, "classPath", code.classPath(), "main", code.main(), "launch", code.launch());
     }
 
     /// The command of one of its steps.
     ProcessSpec of(InitSteps.Step step) {
-        return Changed.in(this, "main", step.main().orElse(main), "arguments", step.arguments());
+        return RecordCopier.in(
+                this, "main", step.main().orElse(main), "arguments", step.arguments());
     }
 
     @Override

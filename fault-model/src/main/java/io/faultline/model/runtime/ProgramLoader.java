@@ -1,6 +1,6 @@
 package io.faultline.model.runtime;
 
-import io.faultline.jdk.ClassChanges;
+import io.faultline.jdk.InstrumentingLoader;
 import io.faultline.jdk.Launch;
 import io.faultline.model.runtime.disk.LibraryDirectory;
 import io.faultline.model.runtime.launch.AssertionRules;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 /// The application class loader of a simulated Java process. It gives each process its own static
 /// fields, and defines classes whose JDK calls are redirected to the simulator's [Replacements].
 /// The [LoaderPool] may reuse it, for one process at a time.
-public final class ProgramLoader extends URLClassLoader implements ClassChanges {
+public final class ProgramLoader extends URLClassLoader implements InstrumentingLoader {
 
     private final ClassCache known;
     private Launch launch;

@@ -4,8 +4,8 @@ import io.faultline.kernel.Timer;
 import io.faultline.kernel.entity.Entity;
 import io.faultline.kernel.entity.Kronos;
 import io.faultline.model.Turn;
-import io.faultline.model.cluster.Beside;
 import io.faultline.model.cluster.Clientele;
+import io.faultline.model.cluster.ColocatedEndpoint;
 import io.faultline.model.cluster.Node;
 import io.faultline.model.cluster.Partition;
 import io.faultline.model.cluster.PartitionId;
@@ -42,8 +42,8 @@ final class ImpatientClients extends Clientele {
     private final Partition partition;
     private final PartitionId id;
     private final ClientSettings settings;
-    private final Demand demand;
-    private final RetryAllowance allowance;
+    private final RequestGenerator demand;
+    private final RetryTokenBucket allowance;
     private final Optional<CircuitBreaker> breaker;
     private final Address address;
     private final List<Source> sources;
@@ -53,7 +53,7 @@ final class ImpatientClients extends Clientele {
     private int waiting; // requests that were sent, and wait for an answer
 
     /// The clients' network endpoint.
-    private final class Address extends Beside {
+    private final class Address extends ColocatedEndpoint {
 
         Address(Node node) {
             super(node);
@@ -116,7 +116,7 @@ final class ImpatientClients extends Clientele {
             Partition partition,
             Node place,
             ClientSettings settings,
-            Demand demand,
+            RequestGenerator demand,
             int sources,
             LongSupplier numbers) {
         super(partition, place);
@@ -124,7 +124,7 @@ final class ImpatientClients extends Clientele {
         this.id = partition.id();
         this.settings = settings;
         this.demand = demand;
-        this.allowance = new RetryAllowance(settings.budget());
+        this.allowance = new RetryTokenBucket(settings.budget());
         this.breaker = settings.breaker().map(CircuitBreaker::new);
         this.address = new Address(place);
         this.sources = Stream.generate(Source::new).limit(sources).toList();

@@ -20,7 +20,7 @@ final class PatientClients extends Clientele {
 
     private final Partition partition;
     private final Workload workload;
-    private final Demand demand;
+    private final RequestGenerator demand;
     private Timer next;
 
     /// An operation that a client requests.
@@ -28,7 +28,7 @@ final class PatientClients extends Clientele {
     /// @param since the time of the first attempt
     record Wish(Work work, long since) {}
 
-    PatientClients(Partition partition, Node place, Workload workload, Demand demand) {
+    PatientClients(Partition partition, Node place, Workload workload, RequestGenerator demand) {
         super(partition, place);
         this.partition = partition;
         this.workload = workload;

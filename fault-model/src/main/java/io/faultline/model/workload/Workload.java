@@ -1,11 +1,11 @@
 package io.faultline.model.workload;
 
 import io.faultline.kernel.random.Distribution;
-import io.faultline.model.Changed;
 import io.faultline.model.Part;
 import io.faultline.model.PartContext;
 import io.faultline.model.Probability;
 import io.faultline.model.Rate;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Setting;
 import io.faultline.model.cluster.Clientele;
 import io.faultline.model.cluster.Discipline;
@@ -84,7 +84,7 @@ public record Workload(
 
     /// The same with a schedule that begins later.
     public Workload later(Duration by) {
-        return Changed.in(
+        return RecordCopier.in(
                 this,
                 "schedule",
                 schedule.stream()
@@ -126,7 +126,7 @@ public record Workload(
         int users = clients.flatMap(ClientSettings::users).orElse(all);
         int share = users / all + (index < users % all ? 1 : 0);
         var whose = partition + (all == 1 ? "" : "/" + index);
-        var demand = new Demand(this, whose, context.topology().entities(), users);
+        var demand = new RequestGenerator(this, whose, context.topology().entities(), users);
         return clients.<Clientele>map(settings ->
                         new ImpatientClients(partition, place, settings, demand, share, numbers))
                 .orElseGet(() -> new PatientClients(partition, place, this, demand));

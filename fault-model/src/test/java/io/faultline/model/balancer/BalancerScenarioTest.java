@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.model.Bandwidth;
 import io.faultline.model.Bytes;
-import io.faultline.model.Changed;
 import io.faultline.model.Probability;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
 import io.faultline.model.detector.SuspicionPolicy;
@@ -48,7 +48,7 @@ class BalancerScenarioTest {
                         "quorum",
                         new Fixed(2),
                         "balancer",
-                        Optional.of(Changed.in(DEFAULT, changes)));
+                        Optional.of(RecordCopier.in(DEFAULT, changes)));
     }
 
     private static TestRun unbalanced(Settings settings) {

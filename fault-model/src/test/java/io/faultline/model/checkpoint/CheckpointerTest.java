@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.faultline.model.Bandwidth;
 import io.faultline.model.Bytes;
-import io.faultline.model.Changed;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
 import io.faultline.model.cluster.NodeId;
@@ -45,7 +45,7 @@ class CheckpointerTest {
                         Optional.of(Duration.ofSeconds(10)),
                         "duration",
                         Duration.ofSeconds(2));
-        var checkpoints = Changed.in(usual.checkpoints(), changes);
+        var checkpoints = RecordCopier.in(usual.checkpoints(), changes);
         return Settings.of(3)
                 .withHeartbeats()
                 .recovery("strategy", new Restore(checkpoints, usual.timeout()));

@@ -2,8 +2,8 @@ package io.faultline.model.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.model.Changed;
 import io.faultline.model.Rate;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
 import io.faultline.model.fault.DiskError;
@@ -41,7 +41,7 @@ class FlushTest {
         var flush =
                 new Flush(Settings.millis(5), blocking, Optional.empty(), Flush.OnDamage.REFUSE);
         var workload =
-                Changed.in(
+                RecordCopier.in(
                         Settings.workload(0.001, Settings.millis(10)), "flush", Optional.of(flush));
         return new TestRun(Settings.of(3).withHeartbeats().with(workload), 1);
     }
@@ -102,7 +102,7 @@ class FlushTest {
     @ValueSource(booleans = {true, false})
     void aLeaderThatCannotStoreItsEntriesStepsDown(boolean hasEntries) {
         var election =
-                Changed.in(
+                RecordCopier.in(
                         Elections.ofFive(),
                         "flush",
                         Optional.of(

@@ -3,8 +3,8 @@ package io.faultline.model.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.kernel.random.Constant;
-import io.faultline.model.Changed;
 import io.faultline.model.ModelSettings;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
 import io.faultline.model.fault.Crash;
@@ -146,7 +146,7 @@ class NodeTest {
     void partitionsOfOneNodeShareItsQueue() {
         var apart = Settings.of(2).withHeartbeats();
         var t = apart.topology();
-        var together = Changed.in(t, "partitions", 2, "nodes", Optional.of(1));
+        var together = RecordCopier.in(t, "partitions", 2, "nodes", Optional.of(1));
         var run =
                 new TestRun(
                                 new ModelSettings(
@@ -177,7 +177,7 @@ class NodeTest {
             long start, long restart, String last, String next) {
         var settings = Settings.of(3).withHeartbeats();
         var t = settings.topology();
-        var late = Changed.in(t, "startJitter", new Constant(start * 1e6));
+        var late = RecordCopier.in(t, "startJitter", new Constant(start * 1e6));
         var run =
                 new TestRun(new ModelSettings(late, settings.protocol(), Optional.empty(), true), 1)
                         .during(1200, restart, crashOf(N1))

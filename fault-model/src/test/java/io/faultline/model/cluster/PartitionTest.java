@@ -2,8 +2,8 @@ package io.faultline.model.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.model.Changed;
 import io.faultline.model.ModelSettings;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
 import io.faultline.model.detector.SuspicionPolicy;
@@ -104,7 +104,7 @@ class PartitionTest {
         var topology = settings.topology();
         var late =
                 new ModelSettings(
-                        Changed.in(
+                        RecordCopier.in(
                                 topology, "partitions", 3, "startJitter", Settings.millis(start)),
                         settings.protocol(),
                         Optional.empty(),
@@ -151,7 +151,7 @@ class PartitionTest {
         var recovery = Settings.recovery(2);
         var hour = Settings.millis(3_600_000);
         var slow =
-                Changed.in(
+                RecordCopier.in(
                         recovery,
                         "phases",
                         new PhaseDurations(

@@ -3,8 +3,8 @@ package io.faultline.model.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.faultline.model.Changed;
 import io.faultline.model.Probability;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Settings;
 
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,7 @@ class TopologyTest {
 
     private static Topology topology(
             int partitions, Integer nodes, String coordinator, List<String> regions) {
-        return Changed.in(
+        return RecordCopier.in(
                 Settings.of(1).topology(),
                 "partitions",
                 partitions,
@@ -93,7 +93,7 @@ class TopologyTest {
     }
 
     private static Topology zoned(int zones, int racks, String coordinator) {
-        return Changed.in(
+        return RecordCopier.in(
                 topology(11, null, coordinator, List.of("a", "b")), "zones", zones, "racks", racks);
     }
 
@@ -121,7 +121,8 @@ class TopologyTest {
             for (int zones = 1; zones <= partitions; zones++) {
                 for (int racks = 1; racks <= partitions / zones; racks++) {
                     var topology =
-                            Changed.in(topology(partitions, null), "zones", zones, "racks", racks);
+                            RecordCopier.in(
+                                    topology(partitions, null), "zones", zones, "racks", racks);
                     assertThat(in(topology, Domain.RACK).stream().distinct())
                             .containsExactlyElementsOf(topology.rackNames());
                 }

@@ -115,7 +115,7 @@ class TruthTest {
                 .containsExactly(List.of(new NodeId("n0"), N2, Topology.COORDINATOR), List.of(N1));
         assertThat(partings.getFirst().closed()).hasSize(2);
         assertThat(partings.get(1).isWhole()).isTrue();
-        assertThat(partings.get(2).closed()).containsExactly(new Parting.Way(0, 1));
+        assertThat(partings.get(2).closed()).containsExactly(new NetworkPartitionState.Way(0, 1));
     }
 
     @Test

@@ -2,8 +2,8 @@ package io.faultline.model.dependency;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.model.Changed;
 import io.faultline.model.Probability;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
 import io.faultline.model.cluster.PartitionId;
@@ -97,7 +97,7 @@ class RejoinerTest {
     void noAnswerInTimeIsReportedAsAFailedSynchronisation() {
         for (long rejoin : new long[] {30_000, 2000}) {
             var dependencies =
-                    Changed.in(
+                    RecordCopier.in(
                             DependentsTest.settings(10, "1>0"),
                             "rejoin",
                             Duration.ofMillis(rejoin));

@@ -86,8 +86,8 @@ class DetectorKindsTest {
                                     Connections.Verdict.SUSPECTED,
                                     new Uniform(0, 1e9)));
 
-    private static Listening listening(Watch watch) {
-        return new Listening(SECOND, CONFIRM, Duration.ZERO, watch);
+    private static HeartbeatSettings listening(Watch watch) {
+        return new HeartbeatSettings(SECOND, CONFIRM, Duration.ZERO, watch);
     }
 
     /// News come less regularly than heartbeats.
@@ -159,7 +159,7 @@ class DetectorKindsTest {
                 Duration.ofMillis(100),
                 Duration.ZERO,
                 Optional.empty(),
-                new Listening(SECOND, CONFIRM, Duration.ofMillis(10), watch));
+                new HeartbeatSettings(SECOND, CONFIRM, Duration.ofMillis(10), watch));
     }
 
     private static Settings with(FailureDetector detector) {

@@ -170,7 +170,8 @@ class GossipTest {
                                 GossipStyle.PUSH,
                                 new NfdS(
                                         Duration.ofSeconds(2),
-                                        new Listening(Duration.ofSeconds(1), Duration.ZERO)),
+                                        new HeartbeatSettings(
+                                                Duration.ofSeconds(1), Duration.ZERO)),
                                 Members.PARTITIONS))
                 .withMessageStartingWith("silence must be a detector that uses only arrival times");
         assertThatIllegalArgumentException()

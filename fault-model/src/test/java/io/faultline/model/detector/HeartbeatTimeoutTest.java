@@ -43,12 +43,12 @@ class HeartbeatTimeoutTest {
     @ParameterizedTest
     @CsvSource({"0, 0", "1, 100", "99, 100", "100, 100", "101, 200"})
     void theLookFromAnInstantMayBeThatInstant(long instant, long look) {
-        assertThat(new Looks(100 * MS).from(instant * MS)).isEqualTo(look * MS);
+        assertThat(new CheckSchedule(100 * MS).from(instant * MS)).isEqualTo(look * MS);
     }
 
     @Test
     void withoutAPeriodItLooksAtEveryInstant() {
-        assertThat(new Looks(0).from(123_456_789)).isEqualTo(123_456_789);
+        assertThat(new CheckSchedule(0).from(123_456_789)).isEqualTo(123_456_789);
     }
 
     /// The monitor looks only when the limit is reached, so nothing may change in between.
@@ -58,7 +58,7 @@ class HeartbeatTimeoutTest {
         for (int i = 0; i < 1000; i++) {
             int check = 1 + random.nextInt(700);
             var limits = timeout(1, 2 + random.nextInt(900), 1000, check).tolerance();
-            var looks = new Looks(check * MS);
+            var looks = new CheckSchedule(check * MS);
             long heard = random.nextInt(1_000_000_000);
             long suspect = looks.from(heard + limits.suspicion());
             long failure = looks.from(heard + limits.failure());

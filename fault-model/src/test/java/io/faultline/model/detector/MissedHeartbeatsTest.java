@@ -18,7 +18,7 @@ class MissedHeartbeatsTest {
         return new MissedHeartbeats(
                 misses,
                 Optional.ofNullable(window),
-                new Listening(Duration.ofSeconds(1), Duration.ofSeconds(5)));
+                new HeartbeatSettings(Duration.ofSeconds(1), Duration.ofSeconds(5)));
     }
 
     /// @return when the partition is suspected if nothing more is heard, in milliseconds

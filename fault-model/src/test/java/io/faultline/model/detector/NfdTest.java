@@ -11,8 +11,8 @@ import java.time.Duration;
 class NfdTest {
 
     private static final long MS = 1_000_000;
-    private static final Listening EACH_SECOND =
-            new Listening(Duration.ofSeconds(1), Duration.ZERO);
+    private static final HeartbeatSettings EACH_SECOND =
+            new HeartbeatSettings(Duration.ofSeconds(1), Duration.ZERO);
     private static final NfdS BY_CLOCKS = new NfdS(Duration.ofMillis(300), EACH_SECOND);
     private static final NfdE BY_THOSE_BEFORE = new NfdE(Duration.ofMillis(300), 10, EACH_SECOND);
     private static final Bertier LEARNING =

@@ -29,7 +29,7 @@ class PhiAccrualTest {
                 Duration.ofMillis(100),
                 Duration.ofMillis(pause),
                 Optional.ofNullable(longest),
-                new Listening(Duration.ofSeconds(1), Duration.ofSeconds(2)));
+                new HeartbeatSettings(Duration.ofSeconds(1), Duration.ofSeconds(2)));
     }
 
     private static Tolerance afterRegularHeartbeats(PhiAccrual detector) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.faultline.kernel.random.Constant;
-import io.faultline.model.Changed;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
 import io.faultline.model.cluster.NodeId;
@@ -129,7 +129,7 @@ class ProbeTest {
     @Test
     void closedConnectionsMayRaiseSuspicionThatHasToStand() {
         var patient =
-                Changed.in(
+                RecordCopier.in(
                         probe(new FullMesh(2, Optional.empty()), ClosedConnection.UNNOTICED, false),
                         "confirm",
                         Duration.ofSeconds(60));

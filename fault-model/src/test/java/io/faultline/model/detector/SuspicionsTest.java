@@ -9,7 +9,7 @@ import static io.faultline.model.observation.Observed.ReportKind.SYNC_FAILURE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.faultline.model.Changed;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Settings;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.cluster.StatusReason;
@@ -34,7 +34,7 @@ class SuspicionsTest {
 
     private static Suspicions suspicions(SuspicionPolicy policy) {
         return new Suspicions(
-                Changed.in(
+                RecordCopier.in(
                         Settings.of(1).protocol().suspicion(),
                         "policy",
                         policy,
@@ -181,7 +181,7 @@ class SuspicionsTest {
     void impossibleSettingsAreRefused() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() ->
-                        Changed.in(
+                        RecordCopier.in(
                                 Settings.of(1).protocol().suspicion(),
                                 "strikes",
                                 0,
@@ -190,7 +190,7 @@ class SuspicionsTest {
                 .withMessage("strikes must be at least 1; got 0");
         assertThatIllegalArgumentException()
                 .isThrownBy(() ->
-                        Changed.in(
+                        RecordCopier.in(
                                 Settings.of(1).protocol().suspicion(),
                                 "strikes",
                                 1,

@@ -8,17 +8,17 @@ import io.faultline.kernel.junit.Replications;
 import io.faultline.kernel.junit.Verdict;
 import io.faultline.kernel.random.Constant;
 import io.faultline.kernel.random.Uniform;
-import io.faultline.model.Changed;
 import io.faultline.model.ModelSettings;
 import io.faultline.model.Probability;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
 import io.faultline.model.Turn;
 import io.faultline.model.World;
 import io.faultline.model.cluster.PartitionId;
+import io.faultline.model.detector.swim.MembershipUpdate;
 import io.faultline.model.detector.swim.Order;
-import io.faultline.model.detector.swim.Standing;
-import io.faultline.model.detector.swim.Word;
+import io.faultline.model.detector.swim.SwimStatus;
 import io.faultline.model.fault.Crash;
 import io.faultline.model.fault.MessageHold;
 import io.faultline.model.fault.Pause;
@@ -95,7 +95,8 @@ class SwimTest {
         run.simulation()
                 .runUntil(() ->
                         members.stream()
-                                .anyMatch(it -> it.standing(new PartitionId(0)) == Standing.DEAD));
+                                .anyMatch(
+                                        it -> it.standing(new PartitionId(0)) == SwimStatus.DEAD));
         return run.seconds() - crash / 1000.0;
     }
 
@@ -124,8 +125,8 @@ class SwimTest {
     /// until that is found to be unanswered. Negative control: four periods.
     @Test
     void aCrashIsConfirmedAfterThePublishedTime() {
-        var five = Changed.in(PLAIN, "suspicion", 5);
-        var four = Changed.in(PLAIN, "suspicion", 4);
+        var five = RecordCopier.in(PLAIN, "suspicion", 5);
+        var four = RecordCopier.in(PLAIN, "suspicion", 4);
         double expected = 0.99671 + 1 + 5 * 2.107;
         assertThat(expected).isCloseTo(12.53, within(0.01));
         agrees(confirmed(five, PRECISE ? 1000 : 30), expected, PRECISE ? 0.01 : 0.05);
@@ -198,7 +199,7 @@ class SwimTest {
 
     private static List<Traffic> traffic(double loss, int helpers, int periods, long base) {
         int members = 50;
-        var swim = Changed.in(PLAIN, "helpers", helpers, "suspicion", 1_000_000);
+        var swim = RecordCopier.in(PLAIN, "helpers", helpers, "suspicion", 1_000_000);
         return Replications.run(
                 20,
                 base,
@@ -236,7 +237,7 @@ class SwimTest {
 
     /// Nobody asks anything; a word goes on once a second.
     private static Swim talking(int fanOut, double loss) {
-        return Changed.in(
+        return RecordCopier.in(
                 PLAIN,
                 "heartbeat",
                 EVER,
@@ -266,7 +267,7 @@ class SwimTest {
                 last[0] = Kronos.currentTime() / 1e9;
             });
         }
-        var word = new Word(0, Standing.DEAD, 0, 1);
+        var word = new MembershipUpdate(0, SwimStatus.DEAD, 0, 1);
         run.with(world -> {
             world.network()
                     .install(envelope -> {
@@ -345,7 +346,7 @@ class SwimTest {
 
     /// @param factor twice as many are told in all with 2 as with 1
     private static double all(int members, int fanOut, int factor, int count) {
-        var swim = Changed.in(talking(fanOut, 0), "interest", new Counted(factor));
+        var swim = RecordCopier.in(talking(fanOut, 0), "interest", new Counted(factor));
         return Replications.run(count, 5, seed -> spread(members, swim, seed)).stream()
                 .mapToInt(run -> run.heard() == members ? 1 : 0)
                 .average()
@@ -396,7 +397,7 @@ class SwimTest {
         members(run.world())
                 .forEach(member ->
                         member.tell((partition, standing) -> {
-                            if (standing == Standing.DEAD && partition.rank() >= slow) {
+                            if (standing == SwimStatus.DEAD && partition.rank() >= slow) {
                                 mistakes[0]++;
                             }
                         }));

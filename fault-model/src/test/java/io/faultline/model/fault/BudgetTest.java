@@ -3,8 +3,8 @@ package io.faultline.model.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.faultline.model.Changed;
 import io.faultline.model.Probability;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
 import io.faultline.model.World;
@@ -154,7 +154,7 @@ class BudgetTest {
         assertThat(healthy(0.7).allowed(10)).isEqualTo(3);
         assertThat(healthy(0.07).allowed(100)).isEqualTo(93); // 100 * 0.07 > 7
         assertThat(healthy(0).allowed(10)).isEqualTo(10);
-        assertThat(Changed.in(healthy(0.5), "maxDead", Optional.of(1)).allowed(5)).isOne();
+        assertThat(RecordCopier.in(healthy(0.5), "maxDead", Optional.of(1)).allowed(5)).isOne();
         var run = run(healthy(0.5)).at(1000, crash(1, 2)).at(2000, crash(3)).until(3000);
         assertThat(run.brief(FaultSkipped.class))
                 .containsExactly("2000 FaultSkipped 1 crash 3 2 1");
@@ -163,7 +163,7 @@ class BudgetTest {
     @Test
     void onlyPartitionsInTheScopeCount() {
         var scope = Selector.of(new NodeId("n1"), new NodeId("n2"));
-        var budget = Changed.in(atMost(1), "scope", Optional.of(scope));
+        var budget = RecordCopier.in(atMost(1), "scope", Optional.of(scope));
         var run = run(budget).at(1000, crash(0, 3, 4)).at(2000, crash(1)).at(3000, crash(2));
         assertThat(run.until(4000).brief(FaultSkipped.class))
                 .containsExactly("3000 FaultSkipped 2 crash 2 1 1");
@@ -186,7 +186,8 @@ class BudgetTest {
                 .withMessageStartingWith("maxDead must be at least 1");
         assertThatIllegalArgumentException()
                 .isThrownBy(() ->
-                        Changed.in(atMost(1), "scope", Optional.of(Selector.of(Mode.MINORITY))))
+                        RecordCopier.in(
+                                atMost(1), "scope", Optional.of(Selector.of(Mode.MINORITY))))
                 .withMessageStartingWith("scope must not have a mode");
     }
 }

@@ -3,8 +3,8 @@ package io.faultline.model.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.faultline.model.Changed;
 import io.faultline.model.Probability;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
 import io.faultline.model.cluster.Discipline;
@@ -70,7 +70,7 @@ class GracefulStopTest {
     @Test
     void operationsSideBySideAreWaitedForAsWell() {
         var workload = Settings.workload(50, Settings.millis(400));
-        var concurrent = Changed.in(workload, "discipline", Discipline.CONCURRENT);
+        var concurrent = RecordCopier.in(workload, "discipline", Discipline.CONCURRENT);
         var run = new TestRun(late().with(concurrent), 1).at(1200, STOP).until(3000);
         var stopped =
                 run.trace().stream()

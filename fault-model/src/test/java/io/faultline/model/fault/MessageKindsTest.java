@@ -2,9 +2,9 @@ package io.faultline.model.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.model.Changed;
 import io.faultline.model.Kind;
 import io.faultline.model.Probability;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
 import io.faultline.model.cluster.NodeId;
@@ -45,7 +45,7 @@ class MessageKindsTest {
     }
 
     private static Fault of(Fault fault, MessageKind... messages) {
-        return (Fault) Changed.in((Record) fault, "messages", List.of(messages));
+        return (Fault) RecordCopier.in((Record) fault, "messages", List.of(messages));
     }
 
     @Test

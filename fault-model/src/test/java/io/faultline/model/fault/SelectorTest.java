@@ -3,8 +3,8 @@ package io.faultline.model.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.faultline.model.Changed;
 import io.faultline.model.Probability;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
 import io.faultline.model.cluster.Domain;
@@ -28,7 +28,7 @@ import java.util.stream.LongStream;
 class SelectorTest {
 
     private static Selector with(Object... changes) {
-        return Changed.in(Selector.NOBODY, changes);
+        return RecordCopier.in(Selector.NOBODY, changes);
     }
 
     private static Settings sevenIn(String... regions) {

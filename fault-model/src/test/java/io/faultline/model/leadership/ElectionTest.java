@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.faultline.kernel.junit.Replications;
 import io.faultline.kernel.random.Distribution;
-import io.faultline.model.Changed;
 import io.faultline.model.Probability;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
 import io.faultline.model.cluster.NodeId;
@@ -42,7 +42,8 @@ class ElectionTest {
     private static final NodeId N2 = new NodeId("n2");
 
     private static Settings settings(int members, Object... changes) {
-        return Settings.of(members).protocol("leadership", Changed.in(Elections.ofFive(), changes));
+        return Settings.of(members)
+                .protocol("leadership", RecordCopier.in(Elections.ofFive(), changes));
     }
 
     private static TestRun run(Settings settings, long seed) {
@@ -271,10 +272,11 @@ class ElectionTest {
     @Test
     void settingsThatMakeNoSenseAreRefused() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> Changed.in(Elections.ofFive(), "ineligible", List.of(N0)))
+                .isThrownBy(() -> RecordCopier.in(Elections.ofFive(), "ineligible", List.of(N0)))
                 .withMessage("first must not be an ineligible member; got n0");
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> Changed.in(Elections.ofFive(), "timeout", Settings.millis(0)))
+                .isThrownBy(
+                        () -> RecordCopier.in(Elections.ofFive(), "timeout", Settings.millis(0)))
                 .withMessage("timeout must be longer than 0");
     }
 }

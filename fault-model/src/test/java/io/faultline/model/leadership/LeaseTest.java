@@ -3,7 +3,7 @@ package io.faultline.model.leadership;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.faultline.model.Changed;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
 import io.faultline.model.cluster.NodeId;
@@ -39,7 +39,7 @@ class LeaseTest {
                     Elections.HANDOVER);
 
     private static TestRun run(Object... changes) {
-        return new TestRun(Settings.of(3).protocol("leadership", Changed.in(LEASE, changes)));
+        return new TestRun(Settings.of(3).protocol("leadership", RecordCopier.in(LEASE, changes)));
     }
 
     private static List<String> story(TestRun run) {
@@ -86,7 +86,7 @@ class LeaseTest {
     @Test
     void itIsRenewedBeforeItEnds() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> Changed.in(LEASE, "renew", Duration.ofSeconds(30)))
+                .isThrownBy(() -> RecordCopier.in(LEASE, "renew", Duration.ofSeconds(30)))
                 .withMessage("renew must be longer than 0 and shorter than the lease");
     }
 }

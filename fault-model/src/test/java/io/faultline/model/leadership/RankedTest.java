@@ -3,7 +3,7 @@ package io.faultline.model.leadership;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.faultline.model.Changed;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
 import io.faultline.model.cluster.NodeId;
@@ -49,7 +49,7 @@ class RankedTest {
 
     @Test
     void unlessTheyNeedAMajority() {
-        var presence = Changed.in(Elections.PRESENCE, "majority", true);
+        var presence = RecordCopier.in(Elections.PRESENCE, "majority", true);
         var run =
                 run(new LowestId(presence, Elections.HANDOVER))
                         .at(12_500, TWO_AGAINST_THREE)

@@ -2,7 +2,7 @@ package io.faultline.model.leadership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.model.Changed;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
 import io.faultline.model.cluster.BucketSettings;
@@ -40,12 +40,12 @@ class SuccessionTest {
 
     private static final Selector N0 = Selector.of(new NodeId("n0"));
     private static final Selector LEADER =
-            Changed.in(Selector.NOBODY, "role", Optional.of(Role.COORDINATOR));
+            RecordCopier.in(Selector.NOBODY, "role", Optional.of(Role.COORDINATOR));
 
     /// n0 leads. When it is lost, another does within two seconds.
     private static Settings settings(State state, Object... changes) {
         var election =
-                Changed.in(
+                RecordCopier.in(
                         Elections.ofFive(),
                         "heartbeat",
                         Duration.ofMillis(500),
@@ -53,7 +53,7 @@ class SuccessionTest {
                         Settings.between(1000, 2000),
                         "handover",
                         new Handover(state, Duration.ofMillis(300)));
-        return Settings.of(5).protocol("leadership", Changed.in(election, changes));
+        return Settings.of(5).protocol("leadership", RecordCopier.in(election, changes));
     }
 
     private static boolean isComplete(PhaseEntered entered) {

@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.within;
 import io.faultline.kernel.entity.Entity;
 import io.faultline.kernel.entity.NonEvent;
 import io.faultline.model.Actor;
-import io.faultline.model.Changed;
 import io.faultline.model.Part;
 import io.faultline.model.PartContext;
 import io.faultline.model.Probability;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
 import io.faultline.model.cluster.Node;
@@ -92,7 +92,7 @@ class MemberTest {
                         new AtOnce(),
                         Optional.empty(),
                         Optional.empty());
-        return Changed.in(none, changes);
+        return RecordCopier.in(none, changes);
     }
 
     private static Optional<Contact> contact(Reaction reaction, Contact.Until until) {
@@ -297,7 +297,7 @@ class MemberTest {
     }
 
     private static TestRun alone(MemberSettings members) {
-        return new TestRun(settings(Changed.in(members, "declaredFailed", Optional.empty())));
+        return new TestRun(settings(RecordCopier.in(members, "declaredFailed", Optional.empty())));
     }
 
     /// In truth, too, it is of no use.
@@ -355,9 +355,9 @@ class MemberTest {
     @CsvSource({"STEP_DOWN, 0", "REFUSE_WRITES, 25", "REFUSE_ALL, 100"})
     void whoRefusesDoesSoUntilItReturnsAndNobodyElseDoes(Reaction reaction, int refused) {
         var members = members("noQuorum", contact(reaction, Contact.Until.QUORUM));
-        var asked = settings(Changed.in(members, "declaredFailed", Optional.empty()));
+        var asked = settings(RecordCopier.in(members, "declaredFailed", Optional.empty()));
         var clients =
-                Changed.in(
+                RecordCopier.in(
                         Settings.workload(20, Settings.millis(1)),
                         "onReject",
                         new Retry(Duration.ofMinutes(1)),
@@ -378,9 +378,9 @@ class MemberTest {
     @Test
     void aWriteDoesNotBecomeARead() {
         var members = members("noQuorum", contact(Reaction.REFUSE_WRITES, Contact.Until.QUORUM));
-        var asked = settings(Changed.in(members, "declaredFailed", Optional.empty()));
+        var asked = settings(RecordCopier.in(members, "declaredFailed", Optional.empty()));
         var clients =
-                Changed.in(
+                RecordCopier.in(
                         Settings.workload(2, Settings.millis(1)),
                         "onReject",
                         new Retry(Duration.ofMillis(100)),

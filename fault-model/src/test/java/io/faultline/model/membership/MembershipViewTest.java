@@ -2,8 +2,8 @@ package io.faultline.model.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.model.membership.MembershipGossip.Join;
 import io.faultline.model.membership.MembershipView.Lead;
-import io.faultline.model.membership.News.Join;
 
 import org.junit.jupiter.api.Test;
 
@@ -16,11 +16,11 @@ class MembershipViewTest {
 
     private static final int VIEWS = 10_000;
 
-    private static Change left(Integer... members) {
-        return new Change(List.of(members), List.of());
+    private static ViewChange left(Integer... members) {
+        return new ViewChange(List.of(members), List.of());
     }
 
-    private static int[] leads(MemberOrder order) {
+    private static int[] leads(LeaderOrder order) {
         var members = new BitSet();
         members.set(0, 10);
         int[] leads = new int[10];
@@ -32,20 +32,20 @@ class MembershipViewTest {
 
     @Test
     void byTheHashEachOfTenMembersLeadsInATenthOfTheViews() {
-        assertThat(IntStream.of(leads(MemberOrder.RING_HASH)))
+        assertThat(IntStream.of(leads(LeaderOrder.RING_HASH)))
                 .allMatch(times -> times >= 0.09 * VIEWS && times <= 0.11 * VIEWS);
     }
 
     @Test
     void byTheLowestNumberOneMemberLeadsInAll() {
-        assertThat(leads(MemberOrder.SORTED_ID)).startsWith(VIEWS, 0, 0);
+        assertThat(leads(LeaderOrder.SORTED_ID)).startsWith(VIEWS, 0, 0);
     }
 
     @Test
     void membersThatCameToAViewInAnotherWayKnowTheSameLeader() {
         var one = MembershipView.first(10).next(left(3)).next(left(7));
         var other = MembershipView.first(10).next(left(7)).next(left(3));
-        for (var order : MemberOrder.values()) {
+        for (var order : LeaderOrder.values()) {
             assertThat(one.lead(order).member()).isEqualTo(other.lead(order).member());
         }
         assertThat(one.committee(7)).isEqualTo(other.committee(7)).hasSize(7);
@@ -54,17 +54,17 @@ class MembershipViewTest {
     @Test
     void aLeaderGoesOnUntilItLeavesOrStartsAnew() {
         var first = MembershipView.first(4);
-        assertThat(first.next(left(2)).lead(MemberOrder.SORTED_ID)).isEqualTo(new Lead(0, 1));
-        assertThat(first.next(left(0)).lead(MemberOrder.SORTED_ID)).isEqualTo(new Lead(1, 2));
-        var anew = new Change(List.of(), List.of(new Join(0, 1)));
-        assertThat(first.next(anew).lead(MemberOrder.SORTED_ID)).isEqualTo(new Lead(0, 2));
+        assertThat(first.next(left(2)).lead(LeaderOrder.SORTED_ID)).isEqualTo(new Lead(0, 1));
+        assertThat(first.next(left(0)).lead(LeaderOrder.SORTED_ID)).isEqualTo(new Lead(1, 2));
+        var anew = new ViewChange(List.of(), List.of(new Join(0, 1)));
+        assertThat(first.next(anew).lead(LeaderOrder.SORTED_ID)).isEqualTo(new Lead(0, 2));
     }
 
     @Test
     void anEmptyViewHasNoLeader() {
         var empty = MembershipView.first(2).next(left(0, 1));
-        assertThat(empty.lead(MemberOrder.RING_HASH).member()).isNegative();
-        assertThat(empty.lead(MemberOrder.SORTED_ID).member()).isNegative();
+        assertThat(empty.lead(LeaderOrder.RING_HASH).member()).isNegative();
+        assertThat(empty.lead(LeaderOrder.SORTED_ID).member()).isNegative();
         assertThat(empty.committee(7)).isEmpty();
     }
 

@@ -1,7 +1,7 @@
 package io.faultline.model.migration;
 
 import io.faultline.kernel.random.Constant;
-import io.faultline.model.Changed;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Settings;
 import io.faultline.model.cluster.BucketSettings;
 
@@ -38,6 +38,6 @@ public final class Migrations {
                         Duration.ofMinutes(1));
         return Settings.of(partitions)
                 .topology("buckets", Optional.of(buckets))
-                .protocol("migration", Optional.of(Changed.in(DEFAULT, changes)));
+                .protocol("migration", Optional.of(RecordCopier.in(DEFAULT, changes)));
     }
 }

@@ -3,7 +3,7 @@ package io.faultline.model.monitor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.faultline.model.Changed;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Settings;
 import io.faultline.model.recovery.Vitals;
 
@@ -30,11 +30,12 @@ class AlertRuleTest {
     }
 
     private static Sample partitions(int healthy, int suspected, int failed) {
-        return Changed.in(ALL_WELL, "healthy", healthy, "suspected", suspected, "failed", failed);
+        return RecordCopier.in(
+                ALL_WELL, "healthy", healthy, "suspected", suspected, "failed", failed);
     }
 
     private static Sample vitals(Object... changes) {
-        return Changed.in(ALL_WELL, "vitals", Changed.in(WELL, changes));
+        return RecordCopier.in(ALL_WELL, "vitals", RecordCopier.in(WELL, changes));
     }
 
     @Test
@@ -45,17 +46,19 @@ class AlertRuleTest {
         assertThat(exceeded(vitals("attempts", 10, "successes", 9))).isEmpty();
         assertThat(exceeded(vitals("queued", 5))).isEmpty();
         assertThat(exceeded(vitals("draining", Duration.ofSeconds(5)))).isEmpty();
-        assertThat(exceeded(Changed.in(ALL_WELL, "detection", Duration.ofMillis(500)))).isEmpty();
-        assertThat(exceeded(Changed.in(ALL_WELL, "recovery", Duration.ofSeconds(5)))).isEmpty();
+        assertThat(exceeded(RecordCopier.in(ALL_WELL, "detection", Duration.ofMillis(500))))
+                .isEmpty();
+        assertThat(exceeded(RecordCopier.in(ALL_WELL, "recovery", Duration.ofSeconds(5))))
+                .isEmpty();
     }
 
     @Test
     void eachRuleLooksAtItsOwnGauge() {
         assertThat(exceeded(partitions(4, 0, 1))).containsExactly(AlertRule.FAILED);
         assertThat(exceeded(partitions(3, 3, 0))).containsExactly(AlertRule.SUSPECTED);
-        assertThat(exceeded(Changed.in(ALL_WELL, "detection", Duration.ofMillis(501))))
+        assertThat(exceeded(RecordCopier.in(ALL_WELL, "detection", Duration.ofMillis(501))))
                 .containsExactly(AlertRule.DETECTION_LATENCY);
-        assertThat(exceeded(Changed.in(ALL_WELL, "recovery", Duration.ofMillis(5001))))
+        assertThat(exceeded(RecordCopier.in(ALL_WELL, "recovery", Duration.ofMillis(5001))))
                 .containsExactly(AlertRule.RECOVERY_LATENCY);
         assertThat(exceeded(vitals("attempts", 10, "successes", 8)))
                 .containsExactly(AlertRule.SUCCESS_RATE);
@@ -122,16 +125,17 @@ class AlertRuleTest {
     @Test
     void settingsThatMakeNoSenseAreRefused() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> Changed.in(Settings.monitor(), "poll", Duration.ZERO))
+                .isThrownBy(() -> RecordCopier.in(Settings.monitor(), "poll", Duration.ZERO))
                 .withMessage("poll must be longer than 0; got 0.000s");
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> Changed.in(Settings.monitor(), "history", 0))
+                .isThrownBy(() -> RecordCopier.in(Settings.monitor(), "history", 0))
                 .withMessage("history must be at least 1; got 0");
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> Changed.in(Settings.limits(), "queued", -1))
+                .isThrownBy(() -> RecordCopier.in(Settings.limits(), "queued", -1))
                 .withMessage("queued must not be negative; got -1");
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> Changed.in(Settings.limits(), "draining", Duration.ofMillis(-1)))
+                .isThrownBy(
+                        () -> RecordCopier.in(Settings.limits(), "draining", Duration.ofMillis(-1)))
                 .withMessage("draining must not be negative; got -0.001s");
     }
 }

@@ -2,8 +2,8 @@ package io.faultline.model.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.model.Changed;
 import io.faultline.model.Probability;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
 import io.faultline.model.cluster.PartitionId;
@@ -46,12 +46,13 @@ class HealthMonitorTest {
                             Settings.millis(100)));
 
     private static MonitorSettings monitor(Object... limits) {
-        return Changed.in(Settings.monitor(), "limits", Changed.in(Settings.limits(), limits));
+        return RecordCopier.in(
+                Settings.monitor(), "limits", RecordCopier.in(Settings.limits(), limits));
     }
 
     private static Settings monitored(Settings settings, Object... changes) {
         var monitor = settings.protocol().monitor().orElseThrow();
-        return settings.with(Changed.in(monitor, changes));
+        return settings.with(RecordCopier.in(monitor, changes));
     }
 
     /// P1 is suspected from 1200 until it fails at 2200, which the poll of 2000 finds. With a pause

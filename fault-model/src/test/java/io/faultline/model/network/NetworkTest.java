@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.within;
 import io.faultline.kernel.random.Distribution;
 import io.faultline.kernel.random.Exponential;
 import io.faultline.kernel.random.Uniform;
-import io.faultline.model.Changed;
 import io.faultline.model.ModelSettings;
 import io.faultline.model.Probability;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
 import io.faultline.model.cluster.NodeId;
@@ -108,7 +108,7 @@ class NetworkTest {
     @Test
     void jitterIsAddedToTheLatency() {
         var settings =
-                Changed.in(
+                RecordCopier.in(
                         Settings.of(1).topology().network(),
                         "latency",
                         Settings.millis(40),
@@ -170,14 +170,14 @@ class NetworkTest {
 
     private static TestRun regions(Map<String, Map<String, Duration>> roundTrips) {
         var network =
-                Changed.in(
+                RecordCopier.in(
                         Settings.of(1).topology().network(),
                         "latency",
                         Settings.millis(3),
                         "roundTrips",
                         roundTrips);
         var topology =
-                Changed.in(
+                RecordCopier.in(
                         Settings.of(1).topology(),
                         "partitions",
                         4,

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.faultline.kernel.random.Constant;
-import io.faultline.model.Changed;
 import io.faultline.model.Probability;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
 import io.faultline.model.cluster.NodeId;
@@ -60,7 +60,7 @@ class PeersTest {
         return new TestRun(
                 Settings.of(nodes)
                         .with(Settings.network(new Constant(1e6), Probability.NEVER))
-                        .protocol("peers", Optional.of(Changed.in(PEERS, changes))));
+                        .protocol("peers", Optional.of(RecordCopier.in(PEERS, changes))));
     }
 
     private static List<NodeId> nodes(int... nodes) {
@@ -85,7 +85,7 @@ class PeersTest {
     })
     void eachTroubleHasItsRemedy(
             Trouble trouble, int affected, int total, boolean strict, Remedy remedy) {
-        assertThat(Remedies.against(trouble, affected, total, strict)).isEqualTo(remedy);
+        assertThat(RemedyEscalation.against(trouble, affected, total, strict)).isEqualTo(remedy);
     }
 
     /// The last heartbeats are those of 10 s, so that they are silent for more than 15 s at 30 s.
@@ -179,7 +179,7 @@ class PeersTest {
     @Test
     void silenceIsLongerThanTheTimeBetweenHeartbeats() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> Changed.in(PEERS, "heartbeat", Duration.ofSeconds(15)))
+                .isThrownBy(() -> RecordCopier.in(PEERS, "heartbeat", Duration.ofSeconds(15)))
                 .withMessage("silence must be longer than heartbeat");
     }
 }

@@ -3,8 +3,8 @@ package io.faultline.model.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.kernel.random.Constant;
-import io.faultline.model.Changed;
 import io.faultline.model.Probability;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
 import io.faultline.model.cluster.NodeId;
@@ -53,7 +53,7 @@ class SharedLogTest {
                     Duration.ofMillis(1));
 
     private static TestRun run(int nodes) {
-        return run(nodes, Changed.in(PeersTest.PEERS, "log", Optional.of(LOG)));
+        return run(nodes, RecordCopier.in(PeersTest.PEERS, "log", Optional.of(LOG)));
     }
 
     private static TestRun run(int nodes, Peers peers) {
@@ -158,7 +158,7 @@ class SharedLogTest {
     @Test
     void whateverHappensAllHaveOneLogInTheEnd() {
         var hasty =
-                Changed.in(
+                RecordCopier.in(
                         PeersTest.PEERS,
                         "heartbeat",
                         Duration.ofMillis(500),
@@ -171,7 +171,7 @@ class SharedLogTest {
                         "limit",
                         Duration.ofSeconds(5),
                         "log",
-                        Optional.of(Changed.in(LOG, "every", Duration.ofMillis(200))));
+                        Optional.of(RecordCopier.in(LOG, "every", Duration.ofMillis(200))));
         long discards = 0;
         for (int seed = 0; seed < 60; seed++) {
             var random = new Random(seed);
@@ -179,10 +179,11 @@ class SharedLogTest {
             var run =
                     run(
                             5,
-                            Changed.in(
+                            RecordCopier.in(
                                     hasty,
                                     "log",
-                                    Optional.of(Changed.in(hasty.log().get(), "choice", choice))));
+                                    Optional.of(
+                                            RecordCopier.in(hasty.log().get(), "choice", choice))));
             for (int i = 0; i < 4; i++) {
                 int from = 1000 + random.nextInt(25_000);
                 int to = from + random.nextInt(10_000);
@@ -246,7 +247,8 @@ class SharedLogTest {
     /// what is in the last checkpoint, and gets the rest from n1.
     @Test
     void inAnEmergencyAPeerGoesBackToACheckpoint() {
-        var peers = Changed.in(PeersTest.PEERS, "quorum", new Fixed(2), "log", Optional.of(LOG));
+        var peers =
+                RecordCopier.in(PeersTest.PEERS, "quorum", new Fixed(2), "log", Optional.of(LOG));
         var run =
                 run(5, peers)
                         .at(12_000, new Crash(TestRun.partitions(2, 3, 4), Selector.NOBODY))

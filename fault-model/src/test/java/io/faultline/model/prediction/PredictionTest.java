@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.faultline.kernel.junit.Replications;
 import io.faultline.kernel.junit.Verdict;
-import io.faultline.model.Changed;
 import io.faultline.model.Probability;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
 import io.faultline.model.cluster.NodeId;
@@ -52,7 +52,7 @@ class PredictionTest {
 
     private static Settings system(int partitions, Object... changes) {
         return Settings.of(partitions)
-                .protocol("prediction", Optional.of(Changed.in(EXACT, changes)));
+                .protocol("prediction", Optional.of(RecordCopier.in(EXACT, changes)));
     }
 
     @Test
@@ -186,7 +186,7 @@ class PredictionTest {
     private static final int RATE = 10;
 
     private static Prediction predictor(double precision, double seconds) {
-        return Changed.in(
+        return RecordCopier.in(
                 EXACT,
                 "interval",
                 Duration.ofSeconds(1),
@@ -212,13 +212,13 @@ class PredictionTest {
                         Optional.empty(),
                         Optional.empty());
         var workload =
-                Changed.in(
+                RecordCopier.in(
                         Settings.workload(RATE, Settings.millis(1)),
                         "clients",
                         Optional.of(clients));
         var model =
                 Settings.of(4).withHeartbeats().protocol("prediction", prediction).with(workload);
-        var run = new TestRun(Changed.in(model, "observeMessages", false), 1);
+        var run = new TestRun(RecordCopier.in(model, "observeMessages", false), 1);
         for (int i = 0; i < FAILURES; i++) {
             long at = 60_000L * (i + 1);
             run.during(at, at + 30_000, new Crash(List.of(), one()));
@@ -229,7 +229,7 @@ class PredictionTest {
     @Test
     void withoutPrecisionThereWouldBeNoEndOfFalseAlarms() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> Changed.in(EXACT, "precision", Probability.NEVER))
+                .isThrownBy(() -> RecordCopier.in(EXACT, "precision", Probability.NEVER))
                 .withMessageContaining("precision must be above 0%");
     }
 
@@ -261,7 +261,7 @@ class PredictionTest {
         OwnPredictor any = () -> _ -> 0;
         assertThatIllegalArgumentException()
                 .isThrownBy(() ->
-                        Changed.in(
+                        RecordCopier.in(
                                 EXACT,
                                 "recall",
                                 new Probability(0.5),

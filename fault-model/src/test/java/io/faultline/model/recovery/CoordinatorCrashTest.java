@@ -2,8 +2,8 @@ package io.faultline.model.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.model.Changed;
 import io.faultline.model.Probability;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
 import io.faultline.model.cluster.NodeId;
@@ -133,7 +133,8 @@ class CoordinatorCrashTest {
     @Test
     void anOperatorsHealComesBeforeTheRetryThatFellDueLater() {
         var recovery = Settings.recovery(2);
-        var failing = Changed.in(recovery, "phaseFailure", new Probability(1), "maxConcurrent", 2);
+        var failing =
+                RecordCopier.in(recovery, "phaseFailure", new Probability(1), "maxConcurrent", 2);
         var run =
                 new TestRun(
                                 Settings.of(5)

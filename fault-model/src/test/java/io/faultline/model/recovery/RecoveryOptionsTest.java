@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.faultline.kernel.random.Constant;
 import io.faultline.model.Backoff;
-import io.faultline.model.Changed;
 import io.faultline.model.Full;
 import io.faultline.model.Jitter;
 import io.faultline.model.None;
 import io.faultline.model.Probability;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Settings;
 import io.faultline.model.Slots;
 import io.faultline.model.TestRun;
@@ -183,7 +183,7 @@ class RecoveryOptionsTest {
                                 .suspicion("healing", healing)
                                 .recovery(
                                         "phases",
-                                        Changed.in(slow, "detecting", new Constant(10e9))))
+                                        RecordCopier.in(slow, "detecting", new Constant(10e9))))
                 .during(
                         400,
                         6600,

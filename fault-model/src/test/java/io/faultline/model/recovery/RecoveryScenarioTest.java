@@ -3,8 +3,8 @@ package io.faultline.model.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.faultline.model.Changed;
 import io.faultline.model.Probability;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
 import io.faultline.model.cluster.PartitionId;
@@ -128,7 +128,7 @@ class RecoveryScenarioTest {
     @Test
     void whenSuspicionIsPolledTheFailureComesWithThePoll() {
         var polled =
-                Changed.in(
+                RecordCopier.in(
                         Settings.of(1).protocol().suspicion(),
                         "confirm",
                         Duration.ofMillis(500),
@@ -150,7 +150,7 @@ class RecoveryScenarioTest {
     @Test
     void aPollAtTheVeryEndOfTheConfirmationTimeConfirms() {
         var polled =
-                Changed.in(
+                RecordCopier.in(
                         Settings.of(1).protocol().suspicion(),
                         "confirm",
                         Duration.ofMillis(500),
@@ -277,7 +277,7 @@ class RecoveryScenarioTest {
         var base = counting(9, 1);
         var recovery = Settings.recovery(1);
         var impatient =
-                Changed.in(
+                RecordCopier.in(
                         recovery,
                         "maxConcurrent",
                         1,
@@ -308,7 +308,7 @@ class RecoveryScenarioTest {
     void aPermitGivenBackAtTheTimeOutIsStillInTime() {
         var recovery = Settings.recovery(1);
         var patient =
-                Changed.in(
+                RecordCopier.in(
                         recovery,
                         "maxConcurrent",
                         1,
@@ -516,7 +516,7 @@ class RecoveryScenarioTest {
 
     private static RecoverySettings failing(double chance) {
         var recovery = Settings.recovery(2);
-        return Changed.in(recovery, "phaseFailure", new Probability(chance));
+        return RecordCopier.in(recovery, "phaseFailure", new Probability(chance));
     }
 
     // Quorum.
@@ -635,7 +635,7 @@ class RecoveryScenarioTest {
 
     private static TestRun operations(OnPauseTimeout policy, long service) {
         var recovery = Settings.recovery(2);
-        var settings = counting(5, 2).with(Changed.in(recovery, "onPauseTimeout", policy));
+        var settings = counting(5, 2).with(RecordCopier.in(recovery, "onPauseTimeout", policy));
         return new TestRun(settings)
                 .at(400, operation(0, service))
                 .twoReports(550, 2)
@@ -727,7 +727,7 @@ class RecoveryScenarioTest {
     void whoeverTakesOverFromAnAbortedAttemptDoesNotGoAheadEither() {
         var recovery = Settings.recovery(2);
         var abort =
-                Changed.in(
+                RecordCopier.in(
                         recovery,
                         "maxConcurrent",
                         2,
@@ -798,7 +798,7 @@ class RecoveryScenarioTest {
     @Test
     void aLongAdvanceExecutesEveryPollOnce() {
         var polled =
-                Changed.in(
+                RecordCopier.in(
                         Settings.of(1).protocol().suspicion(),
                         "confirm",
                         Duration.ofMillis(1000),

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.data.Percentage.withPercentage;
 
 import io.faultline.kernel.random.Exponential;
-import io.faultline.model.Changed;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
 import io.faultline.model.cluster.Discipline;
@@ -51,7 +51,7 @@ class RecoveryUnderLoadTest {
 
     private static List<Measured> runs(double serviceMillis, OnReject onReject) {
         var workload =
-                Changed.in(
+                RecordCopier.in(
                         Settings.workload(50, new Exponential(serviceMillis * 1e6)),
                         "discipline",
                         Discipline.CONCURRENT,

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.faultline.jdk.Folder;
+import io.faultline.jdk.HostFileSystem;
 import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
 import io.faultline.model.cluster.NodeId;
@@ -241,8 +241,8 @@ class FileIsolationTest {
     @Test
     void theNullDeviceCanBeWrittenButNotRemovedOrChanged() {
         var folder = new RootDirectory(root.toString(), List.of());
-        assertThat(folder.isWritable(folder.real(Folder.NULL_DEVICE))).isTrue();
-        assertThat(folder.isOwn(folder.entry(Folder.NULL_DEVICE))).isFalse();
+        assertThat(folder.isWritable(folder.real(HostFileSystem.NULL_DEVICE))).isTrue();
+        assertThat(folder.isOwn(folder.entry(HostFileSystem.NULL_DEVICE))).isFalse();
     }
 
     private Path jar(String name, String classPath) throws IOException {

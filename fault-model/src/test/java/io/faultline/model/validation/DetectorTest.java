@@ -17,8 +17,8 @@ import io.faultline.model.TestRun;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.cluster.PartitionStatus;
 import io.faultline.model.detector.FailureDetector;
+import io.faultline.model.detector.HeartbeatSettings;
 import io.faultline.model.detector.HeartbeatTimeout;
-import io.faultline.model.detector.Listening;
 import io.faultline.model.detector.MissedHeartbeats;
 import io.faultline.model.detector.NfdS;
 import io.faultline.model.fault.Crash;
@@ -107,7 +107,7 @@ class DetectorTest {
         NfdS detector(double factor) {
             return new NfdS(
                     Duration.ofNanos((long) (factor * shift * 1e9)),
-                    new Listening(SECOND, Crew.EVER));
+                    new HeartbeatSettings(SECOND, Crew.EVER));
         }
     }
 
@@ -191,7 +191,8 @@ class DetectorTest {
     }
 
     private static MissedHeartbeats missing(int misses) {
-        return new MissedHeartbeats(misses, Optional.empty(), new Listening(SECOND, Crew.EVER));
+        return new MissedHeartbeats(
+                misses, Optional.empty(), new HeartbeatSettings(SECOND, Crew.EVER));
     }
 
     private static void agrees(Replications estimate, double expected, double precision) {
@@ -293,7 +294,7 @@ class DetectorTest {
 
     @Test
     void aDetectorThatKnowsWhenHeartbeatsWereDueNoticesACrashInABoundedTime() {
-        var detector = new NfdS(Duration.ofSeconds(2), new Listening(SECOND, Crew.EVER));
+        var detector = new NfdS(Duration.ofSeconds(2), new HeartbeatSettings(SECOND, Crew.EVER));
         isUniform(detectionTimes(detector, 1000), 2, 3);
     }
 }

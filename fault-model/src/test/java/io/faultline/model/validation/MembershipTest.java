@@ -15,7 +15,7 @@ import io.faultline.model.leadership.Orders;
 import io.faultline.model.leadership.Precedence;
 import io.faultline.model.membership.Cut;
 import io.faultline.model.membership.MembershipView;
-import io.faultline.model.membership.Rings;
+import io.faultline.model.membership.MonitoringRings;
 import io.faultline.model.network.MessageKind;
 import io.faultline.model.observation.ElectionObserved.LeaderElected;
 import io.faultline.model.observation.Observed.MessageDelivered;
@@ -73,7 +73,8 @@ class MembershipTest {
                                 trials,
                                 members + liars,
                                 seed -> {
-                                    var rings = new Rings(members, 2 * tolerance + 1, seed);
+                                    var rings =
+                                            new MonitoringRings(members, 2 * tolerance + 1, seed);
                                     return IntStream.range(0, rings.count())
                                                     .map(ring ->
                                                             rings.watcher(ring, members - 1, view))

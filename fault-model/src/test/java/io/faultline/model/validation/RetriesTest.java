@@ -9,8 +9,8 @@ import io.faultline.kernel.junit.Replications;
 import io.faultline.kernel.junit.Verdict;
 import io.faultline.kernel.random.Exponential;
 import io.faultline.model.Backoff;
-import io.faultline.model.Changed;
 import io.faultline.model.Full;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
 import io.faultline.model.cluster.Discipline;
@@ -100,7 +100,7 @@ class RetriesTest {
                         Optional.empty(),
                         Optional.empty());
         var workload =
-                Changed.in(
+                RecordCopier.in(
                         Settings.workload(erlangs, new Exponential(1e9)),
                         "clients",
                         Optional.of(clients),
@@ -108,7 +108,7 @@ class RetriesTest {
                         Optional.of(new Workers(10, Optional.of(0), false, Optional.empty())));
         long from = 2L * apart * retries;
         long to = from + (PRECISE ? 20_000 : 1000);
-        var model = Changed.in(Settings.of(1).with(workload), "observeMessages", false);
+        var model = RecordCopier.in(Settings.of(1).with(workload), "observeMessages", false);
         var run = new TestRun(model, seed).until(1000 * to);
         double blocked = 0;
         double served = 0;
@@ -200,13 +200,13 @@ class RetriesTest {
                         Optional.empty(),
                         Optional.empty());
         var workload =
-                Changed.in(
+                RecordCopier.in(
                         Settings.workload(10, new Exponential(1e9)),
                         "discipline",
                         Discipline.CONCURRENT,
                         "clients",
                         Optional.of(clients));
-        var model = Changed.in(Settings.of(1).with(workload), "observeMessages", false);
+        var model = RecordCopier.in(Settings.of(1).with(workload), "observeMessages", false);
         return new TestRun(model, 1).until(1000 * seconds);
     }
 
@@ -228,11 +228,11 @@ class RetriesTest {
                         Optional.empty());
         // They think for 0.1 s, and the server does 50 operations in a second.
         var workload =
-                Changed.in(
+                RecordCopier.in(
                         Settings.workload(200, new Exponential(2e7)),
                         "clients",
                         Optional.of(clients));
-        var model = Changed.in(Settings.of(1).with(workload), "observeMessages", false);
+        var model = RecordCopier.in(Settings.of(1).with(workload), "observeMessages", false);
         int seconds = PRECISE ? 20_000 : 800;
         var run = new TestRun(model, 1).until(1000L * seconds);
         double perSecond = (double) run.count(RequestAnswered.class) / seconds;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.faultline.kernel.junit.Replications;
-import io.faultline.model.Changed;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
 import io.faultline.model.cluster.NodeId;
@@ -63,13 +63,13 @@ class RetryStormTest {
                             Optional.empty(),
                             Optional.empty());
             var workload =
-                    Changed.in(
+                    RecordCopier.in(
                             Settings.workload(perSecond, Settings.millis(1000.0 / CAPACITY)),
                             "clients",
                             Optional.of(clients),
                             "workers",
                             Optional.of(new Workers(1, queue, false, Optional.empty())));
-            var model = Changed.in(Settings.of(1).with(workload), "observeMessages", false);
+            var model = RecordCopier.in(Settings.of(1).with(workload), "observeMessages", false);
             var run =
                     new TestRun(model, seed)
                             .during(

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.faultline.kernel.junit.Proportion;
 import io.faultline.kernel.junit.Replications;
 import io.faultline.kernel.junit.Verdict;
-import io.faultline.model.Changed;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
 import io.faultline.model.cluster.NodeId;
@@ -125,7 +125,7 @@ class SplitVoteTest {
     @CsvSource({"4, 0.375, 10", "10, 0.246094, 4"})
     void ifNoSideIsAMajorityNobodyIsElectedAndNeverAreTwo(int members, double expected, int other) {
         int runs = PRECISE ? 50_000 : 400;
-        var election = Changed.in(Elections.ofFive(), "first", Optional.empty());
+        var election = RecordCopier.in(Elections.ofFive(), "first", Optional.empty());
         var leaders = Replications.run(runs, members, seed -> leaders(members, election, seed));
         assertThat(leaders).allMatch(count -> count <= 1);
         var none = new Proportion(leaders.stream().filter(count -> count == 0).count(), runs);

@@ -4,9 +4,9 @@ import io.faultline.kernel.entity.Kronos;
 import io.faultline.kernel.random.Constant;
 import io.faultline.kernel.random.Distribution;
 import io.faultline.kernel.random.Uniform;
-import io.faultline.model.Changed;
 import io.faultline.model.ModelSettings;
 import io.faultline.model.Probability;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
 import io.faultline.model.Turn;
@@ -45,7 +45,7 @@ record Voters(Distribution latency, Distribution timeout, double write, int inel
                         .mapToObj(i -> new NodeId("n" + i))
                         .toList();
         var election =
-                Changed.in(
+                RecordCopier.in(
                         Elections.ofFive(),
                         "heartbeat",
                         Duration.ofNanos((long) (timeout.min() / 2)),

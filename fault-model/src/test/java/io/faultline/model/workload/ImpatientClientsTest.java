@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.faultline.model.Backoff;
-import io.faultline.model.Changed;
 import io.faultline.model.ModelSettings;
 import io.faultline.model.None;
 import io.faultline.model.Probability;
 import io.faultline.model.Rate;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
 import io.faultline.model.cluster.Discipline;
@@ -70,7 +70,7 @@ class ImpatientClientsTest {
 
     /// Clients that wait for a second and give up.
     private static ClientSettings clients(Object... changes) {
-        return Changed.in(
+        return RecordCopier.in(
                 new ClientSettings(
                         Duration.ofSeconds(1),
                         0,
@@ -87,7 +87,7 @@ class ImpatientClientsTest {
     /// ms each way, until 10 s.
     private static ModelSettings system(ClientSettings clients, Object... changes) {
         var workload =
-                Changed.in(
+                RecordCopier.in(
                         Settings.workload(100, Settings.millis(1)),
                         "clients",
                         Optional.of(clients),
@@ -95,7 +95,7 @@ class ImpatientClientsTest {
                         List.of(new RateChange(Duration.ofSeconds(10), Optional.empty())));
         return Settings.of(1)
                 .with(Settings.network(Settings.millis(5), Probability.NEVER))
-                .with(Changed.in(workload, changes));
+                .with(RecordCopier.in(workload, changes));
     }
 
     private static TestRun run(ClientSettings clients, Object... changes) {
@@ -194,7 +194,7 @@ class ImpatientClientsTest {
     void clientsThatAreRefusedAskAgainToo() {
         var patience = clients("retries", 100, "backoff", Optional.of(every(20)));
         var workload =
-                Changed.in(
+                RecordCopier.in(
                         Settings.workload(100, Settings.millis(1)),
                         "clients",
                         Optional.of(patience));
@@ -207,7 +207,7 @@ class ImpatientClientsTest {
         assertThat(count(run.trace().all(RequestRepeated.class).map(RequestRepeated::cause)))
                 .containsKey(RepeatCause.REFUSED);
         assertThat(run.count(RequestFailed.class)).isZero();
-        var once = Changed.in(workload, "clients", Optional.of(clients()));
+        var once = RecordCopier.in(workload, "clients", Optional.of(clients()));
         var refused =
                 new TestRun(settings.with(once), 1)
                         .at(1000, new Crash(TestRun.partitions(1), Selector.NOBODY))
@@ -314,7 +314,7 @@ class ImpatientClientsTest {
     }
 
     private static Workers oneWorker(Object... changes) {
-        return Changed.in(new Workers(1, Optional.empty(), false, Optional.empty()), changes);
+        return RecordCopier.in(new Workers(1, Optional.empty(), false, Optional.empty()), changes);
     }
 
     private static long longest(TestRun run) {
@@ -377,11 +377,11 @@ class ImpatientClientsTest {
     void settingsThatWouldBeIgnoredAreRefused() {
         var workload = system(clients()).workload().orElseThrow();
         var retry = new Retry(Duration.ofMillis(50));
-        refused(() -> Changed.in(workload, "onReject", retry));
+        refused(() -> RecordCopier.in(workload, "onReject", retry));
         var workers = Optional.of(oneWorker("dropExpired", true));
-        refused(() -> Changed.in(workload, "workers", workers, "clients", Optional.empty()));
+        refused(() -> RecordCopier.in(workload, "workers", workers, "clients", Optional.empty()));
         refused(() ->
-                Changed.in(workload, "workers", workers, "discipline", Discipline.CONCURRENT));
+                RecordCopier.in(workload, "workers", workers, "discipline", Discipline.CONCURRENT));
         refused(() -> clients("hedge", Optional.of(Duration.ofSeconds(1))));
         refused(() -> clients("timeout", Duration.ZERO));
         refused(() -> clients("retries", -1));

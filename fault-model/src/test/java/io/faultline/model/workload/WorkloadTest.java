@@ -3,8 +3,8 @@ package io.faultline.model.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.faultline.model.Changed;
 import io.faultline.model.Rate;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
 import io.faultline.model.cluster.BucketSettings;
@@ -50,14 +50,15 @@ class WorkloadTest {
     /// Two partitions, each asked 50 times a second for an operation of 30 ms, are overloaded.
     private static TestRun overloaded(Object... changes) {
         var workload = Settings.workload(50, Settings.millis(30));
-        return new TestRun(Settings.of(2).with(Changed.in(workload, changes)), 1).until(20_000);
+        return new TestRun(Settings.of(2).with(RecordCopier.in(workload, changes)), 1)
+                .until(20_000);
     }
 
     /// One of three partitions fails at 1 s; it takes 225 ms to recover it, with operations paused.
     private static TestRun recovered(Object... changes) {
         var workload = Settings.workload(100, Settings.millis(1));
         var settings = Settings.of(3).suspicion("policy", SuspicionPolicy.COUNTING);
-        return new TestRun(settings.with(Changed.in(workload, changes)), 1)
+        return new TestRun(settings.with(RecordCopier.in(workload, changes)), 1)
                 .at(1000, new Crash(TestRun.partitions(1), Selector.NOBODY))
                 .twoReports(1000, 1)
                 .until(3000);
@@ -80,7 +81,7 @@ class WorkloadTest {
 
     /// An operation a minute at most arrives by itself.
     private static TestRun twoOfTheScript(Object... changes) {
-        var workload = Changed.in(Settings.workload(1e-9, Settings.millis(1)), changes);
+        var workload = RecordCopier.in(Settings.workload(1e-9, Settings.millis(1)), changes);
         var operation = new Operation(new PartitionId(0), Duration.ofMillis(30));
         return new TestRun(Settings.of(1).with(workload), 1)
                 .at(1000, operation)
@@ -108,7 +109,8 @@ class WorkloadTest {
     @Test
     void aPauseThatBeginsWithTheRunKeepsNoClientFromAsking() {
         var workload =
-                Changed.in(Settings.workload(10, Settings.millis(1)), "arrivals", Arrivals.REGULAR);
+                RecordCopier.in(
+                        Settings.workload(10, Settings.millis(1)), "arrivals", Arrivals.REGULAR);
         var pause = new Pause(Selector.of(new NodeId("n0")));
         var run =
                 new TestRun(Settings.of(1).with(workload), 1).during(0, 5000, pause).until(10_050);
@@ -124,7 +126,8 @@ class WorkloadTest {
         var concurrent =
                 new TestRun(
                                 settings.with(
-                                        Changed.in(workload, "discipline", Discipline.CONCURRENT)),
+                                        RecordCopier.in(
+                                                workload, "discipline", Discipline.CONCURRENT)),
                                 1)
                         .until(10_000);
         assertThat(beats(queued)).isLessThan(5);
@@ -185,7 +188,8 @@ class WorkloadTest {
 
     @Test
     void aRetryThatFindsTheNodeDownIsLost() {
-        var workload = Changed.in(Settings.workload(100, Settings.millis(1)), "onReject", RETRY);
+        var workload =
+                RecordCopier.in(Settings.workload(100, Settings.millis(1)), "onReject", RETRY);
         var settings = Settings.of(3).suspicion("policy", SuspicionPolicy.COUNTING);
         var run =
                 new TestRun(settings.with(workload), 1)
@@ -200,7 +204,7 @@ class WorkloadTest {
 
     /// Three partitions, each asked 100 times a second; something happens to P1 from 1 s to 3 s.
     private static TestRun disturbed(Fault fault, Object... changes) {
-        var workload = Changed.in(Settings.workload(100, Settings.millis(1)), changes);
+        var workload = RecordCopier.in(Settings.workload(100, Settings.millis(1)), changes);
         return new TestRun(Settings.of(3).with(workload), 1).during(1000, 3000, fault).until(5000);
     }
 
@@ -292,7 +296,7 @@ class WorkloadTest {
     @Test
     void clientsThatAreCutOffFollowLater() {
         var workload =
-                Changed.in(Settings.workload(100, Settings.millis(1)), "from", List.of("n2"));
+                RecordCopier.in(Settings.workload(100, Settings.millis(1)), "from", List.of("n2"));
         var settings = Settings.of(3).suspicion("policy", SuspicionPolicy.COUNTING);
         var cut = new Isolation(Selector.of(new NodeId("n2")), Direction.BOTH, List.of());
         var run =
@@ -310,7 +314,7 @@ class WorkloadTest {
     @Test
     void theRateFollowsTheSchedule() {
         var workload =
-                Changed.in(
+                RecordCopier.in(
                         Settings.workload(100, Settings.millis(1)),
                         "schedule",
                         List.of(
@@ -332,7 +336,7 @@ class WorkloadTest {
         var change = new RateChange(Duration.ofSeconds(5), Optional.empty());
         var workload = Settings.workload(100, Settings.millis(1));
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> Changed.in(workload, "schedule", List.of(change, change)));
+                .isThrownBy(() -> RecordCopier.in(workload, "schedule", List.of(change, change)));
     }
 
     @Test

@@ -34,26 +34,28 @@ final class CallTable {
                             SystemCall.SET_ROBUST_LIST));
 
     private final Kernel kernel;
-    private final Map<SystemCall, ToLongFunction<Call>> handlers = new EnumMap<>(SystemCall.class);
+    private final Map<SystemCall, ToLongFunction<InterceptedCall>> handlers =
+            new EnumMap<>(SystemCall.class);
 
     CallTable(Kernel kernel) {
         this.kernel = kernel;
         addTime(new TimeCalls(kernel));
         addProcesses(new ProcessCalls(kernel));
-        addSignals(new SignalCalls(kernel));
+        addSignals(new GuestSignalCalls(kernel));
         addMemory(new MemoryCalls(kernel));
         addMachine(new MachineCalls(kernel));
         addDescriptors(new DescriptorCalls(kernel), new LockCalls(kernel));
         addTransfers(new TransferCalls(kernel));
-        addPolling(new PollCalls(kernel));
+        addPolling(new MultiplexingCalls(kernel));
         addNetwork(new NetworkCalls(kernel));
         addPaths(new PathCalls(kernel));
-        addFiles(new FileCalls(kernel));
+        addFiles(new OpenFileCalls(kernel));
         addConstants();
     }
 
-    /// @return the result, a negated error number, [Call#BLOCKED] or [Call#NO_RETURN]
-    long handle(Call call) {
+    /// @return the result, a negated error number, [InterceptedCall#BLOCKED] or
+    ///   [InterceptedCall#NO_RETURN]
+    long handle(InterceptedCall call) {
         try {
             var handler = handlers.get(call.name);
             if (handler == null) {
@@ -68,7 +70,7 @@ final class CallTable {
         }
     }
 
-    private void on(ToLongFunction<Call> handler, SystemCall... calls) {
+    private void on(ToLongFunction<InterceptedCall> handler, SystemCall... calls) {
         for (var call : calls) {
             handlers.put(call, handler);
         }
@@ -181,14 +183,14 @@ final class CallTable {
         on(processes::waitid, SystemCall.WAITID);
     }
 
-    private void addSignals(SignalCalls signals) {
+    private void addSignals(GuestSignalCalls signals) {
         on(signals::kill, SystemCall.KILL);
         on(call -> signals.killThread(call, 0), SystemCall.TKILL);
         on(call -> signals.killThread(call, 1), SystemCall.TGKILL);
         on(signals::pause, SystemCall.PAUSE);
         on(signals::sigsuspend, SystemCall.RT_SIGSUSPEND);
         on(signals::sigtimedwait, SystemCall.RT_SIGTIMEDWAIT);
-        on(Call::executeUnchanged, SystemCall.RT_SIGPENDING);
+        on(InterceptedCall::executeUnchanged, SystemCall.RT_SIGPENDING);
         on(signals::signalfd, SystemCall.SIGNALFD4);
     }
 
@@ -197,7 +199,7 @@ final class CallTable {
         on(memory::msync, SystemCall.MSYNC);
         on(memory::futex, SystemCall.FUTEX);
         on(memory::memfdCreate, SystemCall.MEMFD_CREATE);
-        var segments = new SegmentCalls(kernel, memory);
+        var segments = new SharedMemoryCalls(kernel, memory);
         on(segments::shmget, SystemCall.SHMGET);
         on(segments::shmat, SystemCall.SHMAT);
         on(segments::shmdt, SystemCall.SHMDT);
@@ -265,7 +267,7 @@ final class CallTable {
         on(messages::sendmmsg, SystemCall.SENDMMSG);
     }
 
-    private void addPolling(PollCalls polls) {
+    private void addPolling(MultiplexingCalls polls) {
         on(polls::poll, SystemCall.POLL);
         on(polls::ppoll, SystemCall.PPOLL);
         on(polls::select, SystemCall.SELECT);
@@ -323,7 +325,7 @@ final class CallTable {
         on(call -> paths.chdir(call, itself(call)), SystemCall.FCHDIR);
         on(paths::getcwd, SystemCall.GETCWD);
         on(paths::umask, SystemCall.UMASK);
-        var entries = new EntryCalls(kernel, paths);
+        var entries = new DirectoryEntryCalls(kernel, paths);
         on(call -> entries.mkdir(call, plain(call, 0), call.intArg(1)), SystemCall.MKDIR);
         on(call -> entries.mkdir(call, at(call, 0), call.intArg(2)), SystemCall.MKDIRAT);
         on(call -> entries.remove(call, plain(call, 0), false), SystemCall.UNLINK);
@@ -348,19 +350,19 @@ final class CallTable {
         on(call -> entries.truncate(call, plain(call, 0)), SystemCall.TRUNCATE);
     }
 
-    private static PathArgument plain(Call call, int index) {
+    private static PathArgument plain(InterceptedCall call, int index) {
         return new PathArgument(RealSystem.AT_FDCWD, call.pathArg(index));
     }
 
-    private static PathArgument at(Call call, int index) {
+    private static PathArgument at(InterceptedCall call, int index) {
         return new PathArgument(call.intArg(index), call.pathArg(index + 1));
     }
 
-    private static PathArgument itself(Call call) {
+    private static PathArgument itself(InterceptedCall call) {
         return new PathArgument(call.intArg(0), ".");
     }
 
-    private void addFiles(FileCalls files) {
+    private void addFiles(OpenFileCalls files) {
         on(files::fstat, SystemCall.FSTAT);
         on(files::fchmod, SystemCall.FCHMOD);
         on(files::getdents, SystemCall.GETDENTS64);

@@ -2,9 +2,9 @@ package io.faultline.supervisor;
 
 import io.faultline.jdk.Errno;
 import io.faultline.supervisor.amd64.Abi;
-import io.faultline.supervisor.file.Description;
 import io.faultline.supervisor.file.EventCounter;
 import io.faultline.supervisor.file.OpenFile;
+import io.faultline.supervisor.file.OpenFileDescription;
 import io.faultline.supervisor.file.OpenFlags;
 import io.faultline.supervisor.file.PipeEnd;
 import io.faultline.supervisor.file.UnixSocket;
@@ -31,7 +31,7 @@ record DescriptorCalls(Kernel kernel) {
     private static final int CLOSE_RANGE_CLOEXEC = 4;
     private static final int EFD_SEMAPHORE = 1;
 
-    long close(Call call) {
+    long close(InterceptedCall call) {
         close(call.process, call.intArg(0));
         return 0;
     }
@@ -46,7 +46,7 @@ record DescriptorCalls(Kernel kernel) {
         process.descriptors.close(number);
     }
 
-    long closeRange(Call call) {
+    long closeRange(InterceptedCall call) {
         for (int number : call.process.descriptors.numbers()) {
             if (number >= Integer.toUnsignedLong(call.intArg(0))
                     && number <= Integer.toUnsignedLong(call.intArg(1))) {
@@ -60,24 +60,24 @@ record DescriptorCalls(Kernel kernel) {
         return 0;
     }
 
-    long dup(Call call) {
+    long dup(InterceptedCall call) {
         return call.process.descriptors.add(call.description(0), 0);
     }
 
-    long dup2(Call call) {
+    long dup2(InterceptedCall call) {
         var descriptors = call.process.descriptors;
         boolean closesOnExec =
                 call.intArg(0) == call.intArg(1) && descriptors.closesOnExec(call.intArg(0));
         return descriptors.put(call.intArg(1), call.description(0), closesOnExec);
     }
 
-    long dup3(Call call) {
+    long dup3(InterceptedCall call) {
         ErrnoException.failIf(call.intArg(0) == call.intArg(1), Errno.EINVAL);
         return call.process.descriptors.put(
                 call.intArg(1), call.description(0), call.hasFlag(2, OpenFlags.CLOSE_ON_EXEC));
     }
 
-    long fcntl(Call call) {
+    long fcntl(InterceptedCall call) {
         var descriptors = call.process.descriptors;
         var description = call.description(0);
         int command = call.intArg(1);
@@ -99,7 +99,7 @@ record DescriptorCalls(Kernel kernel) {
     }
 
     /// A host has no terminal or block device, so Linux would refuse most other requests, too.
-    long ioctl(Call call) {
+    long ioctl(InterceptedCall call) {
         var description = call.description(0);
         int request = call.intArg(1);
         switch (request) {
@@ -116,7 +116,7 @@ record DescriptorCalls(Kernel kernel) {
         return 0;
     }
 
-    long pipe(Call call, int flags) {
+    long pipe(InterceptedCall call, int flags) {
         return addPair(
                 call,
                 call.arg(0),
@@ -124,7 +124,7 @@ record DescriptorCalls(Kernel kernel) {
                 flags);
     }
 
-    long socketpair(Call call) {
+    long socketpair(InterceptedCall call) {
         int flags = call.intArg(1);
         ErrnoException.failIf(call.intArg(0) != SocketAddresses.AF_UNIX, Errno.EOPNOTSUPP);
         return addPair(
@@ -138,14 +138,17 @@ record DescriptorCalls(Kernel kernel) {
     }
 
     private static long addPair(
-            Call call, long address, List<? extends Description> ends, int flags) {
+            InterceptedCall call,
+            long address,
+            List<? extends OpenFileDescription> ends,
+            int flags) {
         var numbers = Abi.struct(2 * Integer.BYTES);
         ends.forEach(end -> numbers.putInt(call.process.descriptors.add(end, flags)));
         call.memory.write(address, numbers);
         return 0;
     }
 
-    long eventfd(Call call) {
+    long eventfd(InterceptedCall call) {
         var counter =
                 new EventCounter(
                         Integer.toUnsignedLong(call.intArg(0)),

@@ -9,22 +9,22 @@ final class Futexes {
     /// `FUTEX_BITSET_MATCH_ANY`.
     static final int ANY = -1;
 
-    private final Scheduler scheduler;
+    private final GuestScheduler scheduler;
 
     /// In the order in which they began to wait.
-    private final Map<Call, Waiter> waiters = new LinkedHashMap<>();
+    private final Map<InterceptedCall, Waiter> waiters = new LinkedHashMap<>();
 
     private record Waiter(AddressSpace.Word word, int bits) {}
 
-    Futexes(Scheduler scheduler) {
+    Futexes(GuestScheduler scheduler) {
         this.scheduler = scheduler;
     }
 
-    void enqueue(Call call, AddressSpace.Word word, int bits) {
+    void enqueue(InterceptedCall call, AddressSpace.Word word, int bits) {
         waiters.put(call, new Waiter(word, bits));
     }
 
-    void cancel(Call call) {
+    void cancel(InterceptedCall call) {
         waiters.remove(call);
     }
 

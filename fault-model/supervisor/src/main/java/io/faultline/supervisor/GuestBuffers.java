@@ -15,13 +15,13 @@ record GuestBuffers(GuestMemory memory, long... ranges) {
     private static final int IOV_MAX = 1024;
 
     /// The buffer in the second and third argument.
-    static GuestBuffers single(Call call) {
+    static GuestBuffers single(InterceptedCall call) {
         ErrnoException.failIf(call.arg(2) < 0, Errno.EINVAL);
         return new GuestBuffers(call.memory, call.arg(1), call.arg(2));
     }
 
     /// The vector in the second and third argument.
-    static GuestBuffers vector(Call call) {
+    static GuestBuffers vector(InterceptedCall call) {
         return vector(call.memory, call.arg(1), call.intArg(2));
     }
 

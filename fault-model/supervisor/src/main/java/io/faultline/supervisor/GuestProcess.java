@@ -62,7 +62,7 @@ final class GuestProcess {
     long started;
 
     /// The call that waits until this process executes a program or ends.
-    Call vforkCall;
+    InterceptedCall vforkCall;
 
     /// As from `waitpid`; empty while it runs.
     OptionalInt status = OptionalInt.empty();

@@ -11,7 +11,7 @@ final class GuestThread {
     final PendingSignals pending = new PendingSignals();
 
     /// The call that it is blocked in, or is about to retry; else null.
-    Call call;
+    InterceptedCall call;
 
     /// The word that is cleared when it exits; 0 for none.
     long clearOnExit;

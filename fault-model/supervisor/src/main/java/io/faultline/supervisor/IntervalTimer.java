@@ -24,7 +24,7 @@ final class IntervalTimer {
     void set(long delay, long period) {
         cancel();
         interval = period;
-        if (delay != 0 && delay != Call.FOREVER) {
+        if (delay != 0 && delay != InterceptedCall.FOREVER) {
             arm(kernel.clock().in(delay));
         }
     }
@@ -41,7 +41,7 @@ final class IntervalTimer {
         if (deadline == next) {
             next = Deadline.NEVER;
             long periods = 1;
-            if (interval != 0 && interval != Call.FOREVER) {
+            if (interval != 0 && interval != InterceptedCall.FOREVER) {
                 periods += Math.max(0, kernel.clock().monotonic() - deadline.nanos()) / interval;
                 arm(new Deadline(false, deadline.nanos() + periods * interval));
             }

@@ -23,29 +23,29 @@ final class Kernel {
     private final SharedPages shared = new SharedPages(real);
 
     private final GuestClock clock;
-    private final Scheduler scheduler;
+    private final GuestScheduler scheduler;
     private final ProcessTable processes;
-    private final Signals signals;
+    private final SignalDelivery signals;
     private final Futexes futexes;
     private final MountTable mounts;
     private final GuestFileSystem files;
     private final SystemFiles systemFiles;
     private final DiskMappings mappings;
-    private final UnixNames unixNames = new UnixNames(this);
+    private final UnixSocketNamespace unixNames = new UnixSocketNamespace(this);
     private final CallTable calls;
     private final Set<String> refusals = new HashSet<>();
 
     Kernel(
             SimulatedHost host,
-            Scheduler.Tracing tracing,
+            GuestScheduler.Tracing tracing,
             NativeCommand command,
             HostFiles hostFiles,
             Map<String, String> defaults) {
         this.host = host;
         clock = new GuestClock(host, shared);
-        scheduler = new Scheduler(this, tracing);
+        scheduler = new GuestScheduler(this, tracing);
         processes = new ProcessTable(this, new GuestLauncher(real, shared, host::random));
-        signals = new Signals(this);
+        signals = new SignalDelivery(this);
         futexes = new Futexes(scheduler);
         mounts = new MountTable(real, hostFiles, command.installations());
         files =
@@ -103,7 +103,7 @@ final class Kernel {
         return clock;
     }
 
-    Scheduler scheduler() {
+    GuestScheduler scheduler() {
         return scheduler;
     }
 
@@ -111,7 +111,7 @@ final class Kernel {
         return processes;
     }
 
-    Signals signals() {
+    SignalDelivery signals() {
         return signals;
     }
 
@@ -135,7 +135,7 @@ final class Kernel {
         return mappings;
     }
 
-    UnixNames unixNames() {
+    UnixSocketNamespace unixNames() {
         return unixNames;
     }
 

@@ -24,19 +24,19 @@ record LockCalls(Kernel kernel) {
     private static final int LOCK_NB = 4;
     private static final int LOCK_UN = 8;
 
-    static boolean isLocking(Call call) {
+    static boolean isLocking(InterceptedCall call) {
         int command = call.intArg(1);
         return command >= F_GETLK && command <= F_SETLKW
                 || command >= F_OFD_GETLK && command <= F_OFD_SETLKW;
     }
 
-    long flock(Call call) {
+    long flock(InterceptedCall call) {
         var file = call.description(0, OpenFile.class, Errno.EINVAL);
         var lock = new FileNode.Lock(file, true, call.hasFlag(1, LOCK_EX), 0, Long.MAX_VALUE);
         return set(call, file.node(), lock, call.hasFlag(1, LOCK_UN), !call.hasFlag(1, LOCK_NB));
     }
 
-    long fcntl(Call call) {
+    long fcntl(InterceptedCall call) {
         var file = call.description(0, OpenFile.class, Errno.EINVAL);
         int command = call.intArg(1);
         var request = call.memory.struct(call.arg(2), FLOCK_SIZE);
@@ -79,14 +79,20 @@ record LockCalls(Kernel kernel) {
                 .putInt(24, lock.owner() instanceof GuestProcess holder ? holder.id : -1);
     }
 
-    private long set(Call call, FileNode node, FileNode.Lock lock, boolean unlocks, boolean waits) {
+    private long set(
+            InterceptedCall call,
+            FileNode node,
+            FileNode.Lock lock,
+            boolean unlocks,
+            boolean waits) {
         if (unlocks) {
             node.unlock(lock);
         } else if (node.conflict(lock).isEmpty()) {
             node.lock(lock);
         } else {
             return waits
-                    ? call.await(() -> node.conflict(lock).isEmpty(), Call.OnSignal.RESTART)
+                    ? call.await(
+                            () -> node.conflict(lock).isEmpty(), InterceptedCall.OnSignal.RESTART)
                     : -Errno.EAGAIN;
         }
         kernel.scheduler().recheck();

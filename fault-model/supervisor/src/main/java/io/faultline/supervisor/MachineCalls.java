@@ -33,14 +33,14 @@ record MachineCalls(Kernel kernel) {
     private static final int RLIMIT_NOFILE = 7;
     private static final long UNLIMITED = -1;
 
-    long getresuid(Call call) {
+    long getresuid(InterceptedCall call) {
         for (int i = 0; i < 3; i++) {
             call.memory.writeInt(call.arg(i), GuestLauncher.USER);
         }
         return 0;
     }
 
-    long setIds(Call call, int count) {
+    long setIds(InterceptedCall call, int count) {
         for (int i = 0; i < count; i++) {
             ErrnoException.failIf(
                     call.intArg(i) != GuestLauncher.USER && call.intArg(i) != -1, Errno.EPERM);
@@ -49,25 +49,25 @@ record MachineCalls(Kernel kernel) {
     }
 
     /// An ordinary user has no capabilities.
-    long capget(Call call) {
+    long capget(InterceptedCall call) {
         call.memory.write(
                 call.arg(1),
                 new byte[call.memory.readInt(call.arg(0)) == CAPABILITY_VERSION_1 ? 12 : 24]);
         return 0;
     }
 
-    long schedGetparam(Call call) {
+    long schedGetparam(InterceptedCall call) {
         call.memory.writeInt(call.arg(1), 0);
         return 0;
     }
 
-    long getrandom(Call call) {
+    long getrandom(InterceptedCall call) {
         var bytes = kernel.randomBytes((int) Math.min(call.arg(1), LONGEST_RANDOM));
         call.memory.write(call.arg(0), bytes);
         return bytes.length;
     }
 
-    long uname(Call call) {
+    long uname(InterceptedCall call) {
         var fields =
                 List.of("Linux", kernel.host().name(), RELEASE, "#1 SMP", Abi.MACHINE, "(none)");
         var names = Abi.struct(fields.size() * UTSNAME_FIELD);
@@ -78,14 +78,14 @@ record MachineCalls(Kernel kernel) {
         return 0;
     }
 
-    long sysinfo(Call call) {
+    long sysinfo(InterceptedCall call) {
         var info = Abi.struct(SYSINFO_SIZE).putLong(kernel.clock().monotonic() / GuestClock.SECOND);
         call.memory.write(
                 call.arg(0), info.putLong(32, MEMORY).putLong(40, MEMORY / 2).putInt(104, 1));
         return 0;
     }
 
-    long statfs(Call call) {
+    long statfs(InterceptedCall call) {
         long free = kernel.host().disk().hasRoom() ? DISK_BLOCKS / 2 : 0;
         var info = Abi.struct(STATFS_SIZE).putLong(XFS_SUPER_MAGIC).putLong(Abi.PAGE);
         info.putLong(DISK_BLOCKS).putLong(free).putLong(free).putLong(DISK_BLOCKS).putLong(free);
@@ -93,12 +93,12 @@ record MachineCalls(Kernel kernel) {
         return 0;
     }
 
-    long schedGetaffinity(Call call) {
+    long schedGetaffinity(InterceptedCall call) {
         call.memory.writeLongs(call.arg(2), (1 << PROCESSORS) - 1);
         return Long.BYTES;
     }
 
-    long getcpu(Call call) {
+    long getcpu(InterceptedCall call) {
         call.memory.writeInt(call.arg(0), 0);
         call.memory.writeInt(call.arg(1), 0);
         return 0;
@@ -107,7 +107,7 @@ record MachineCalls(Kernel kernel) {
     /// Limits are fixed. A call that sets one succeeds without effect.
     ///
     /// @param resource the index of that argument, like `result`
-    long getLimit(Call call, int resource, int result) {
+    long getLimit(InterceptedCall call, int resource, int result) {
         long limit =
                 switch (call.intArg(resource)) {
                     case RLIMIT_STACK -> GuestLauncher.STACK;

@@ -44,7 +44,7 @@ record MemoryCalls(Kernel kernel) {
     /// The arguments of `mmap(2)`, without the descriptor.
     record Mapping(long address, long length, long protection, long flags, long offset) {}
 
-    long mmap(Call call) {
+    long mmap(InterceptedCall call) {
         ErrnoException.failIf(call.hasFlag(3, MAP_HUGETLB), Errno.ENOMEM);
         if (call.hasFlag(3, MAP_ANONYMOUS)) {
             long address = ErrnoException.check(call.executeUnchanged());
@@ -60,7 +60,7 @@ record MemoryCalls(Kernel kernel) {
     }
 
     /// @return the address
-    long map(Call call, OpenFile file, Mapping mapping) {
+    long map(InterceptedCall call, OpenFile file, Mapping mapping) {
         long address =
                 ErrnoException.check(
                         call.thread.tracee.execute(
@@ -89,7 +89,7 @@ record MemoryCalls(Kernel kernel) {
     }
 
     /// Makes the real process open a file that the supervisor holds open for it.
-    private long realDescriptor(Call call, OpenFile file) {
+    private long realDescriptor(InterceptedCall call, OpenFile file) {
         var mapped = call.process.mapped;
         var tracee = call.thread.tracee;
         if (!mapped.containsKey(file)) {
@@ -110,7 +110,7 @@ record MemoryCalls(Kernel kernel) {
         return mapped.get(file);
     }
 
-    long msync(Call call) {
+    long msync(InterceptedCall call) {
         var region = call.process.memory.at(call.arg(0)).filter(it -> it.diskKey() >= 0);
         if (region.isEmpty() || !call.hasFlag(2, MS_SYNC)) {
             return 0;
@@ -123,13 +123,13 @@ record MemoryCalls(Kernel kernel) {
                         result -> kernel.scheduler().complete(call, result));
     }
 
-    long memfdCreate(Call call) {
+    long memfdCreate(InterceptedCall call) {
         return call.process.descriptors.add(
                 kernel.files().anonymous(), 0, call.hasFlag(1, MFD_CLOEXEC));
     }
 
     /// Requeueing wakes the threads instead, which futex users must tolerate.
-    long futex(Call call) {
+    long futex(InterceptedCall call) {
         var word = call.process.memory.word(call.arg(0));
         var futexes = kernel.futexes();
         int operation = call.intArg(1) & FUTEX_OPERATION;
@@ -148,11 +148,11 @@ record MemoryCalls(Kernel kernel) {
         };
     }
 
-    private long awaitFutex(Call call, AddressSpace.Word word, boolean isRelative) {
+    private long awaitFutex(InterceptedCall call, AddressSpace.Word word, boolean isRelative) {
         if (!call.isRetry()) {
             ErrnoException.failIf(call.memory.readInt(call.arg(0)) != call.intArg(2), Errno.EAGAIN);
             long time = call.timespec(call.arg(3));
-            if (isRelative || time == Call.FOREVER) {
+            if (isRelative || time == InterceptedCall.FOREVER) {
                 call.timeout(time);
             } else {
                 call.until(new Deadline(call.hasFlag(1, FUTEX_CLOCK_REALTIME), time));
@@ -163,9 +163,11 @@ record MemoryCalls(Kernel kernel) {
         long result =
                 call.await(
                         null,
-                        call.arg(3) == 0 ? Call.OnSignal.RESTART : Call.OnSignal.FAIL,
+                        call.arg(3) == 0
+                                ? InterceptedCall.OnSignal.RESTART
+                                : InterceptedCall.OnSignal.FAIL,
                         -Errno.ETIMEDOUT);
-        if (result != Call.BLOCKED) {
+        if (result != InterceptedCall.BLOCKED) {
             kernel.futexes().cancel(call);
         }
         return result;

@@ -3,9 +3,9 @@ package io.faultline.supervisor;
 import io.faultline.jdk.Errno;
 import io.faultline.jdk.UdpCalls;
 import io.faultline.supervisor.amd64.Abi;
-import io.faultline.supervisor.file.Description;
 import io.faultline.supervisor.file.InetSocket;
 import io.faultline.supervisor.file.NetlinkSocket;
+import io.faultline.supervisor.file.OpenFileDescription;
 import io.faultline.supervisor.file.UnixSocket;
 import io.faultline.supervisor.ptrace.ErrnoException;
 
@@ -36,22 +36,22 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
     private static final int MSG_CTRUNC = 0x8;
     private static final int MSG_CMSG_CLOEXEC = 0x4000_0000;
 
-    long recvfrom(Call call) {
+    long recvfrom(InterceptedCall call) {
         long result = transfers.read(call, GuestBuffers.single(call), call.intArg(3));
         storeSender(call, result, call.arg(4), call.arg(5));
         return result;
     }
 
-    long recvmsg(Call call) {
+    long recvmsg(InterceptedCall call) {
         return receiveMessage(call, call.intArg(2));
     }
 
     /// Receives only the first message, as with `MSG_WAITFORONE`.
-    long recvmmsg(Call call) {
+    long recvmmsg(InterceptedCall call) {
         return single(call, receiveMessage(call, call.intArg(3)));
     }
 
-    private long receiveMessage(Call call, int flags) {
+    private long receiveMessage(InterceptedCall call, int flags) {
         long address = call.arg(1);
         var header = call.memory.struct(address, HEADER_SIZE);
         var socket = NetworkCalls.anySocket(call);
@@ -67,7 +67,10 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
     }
 
     private static void storeRights(
-            Call call, ByteBuffer header, List<Description> rights, boolean closesOnExec) {
+            InterceptedCall call,
+            ByteBuffer header,
+            List<OpenFileDescription> rights,
+            boolean closesOnExec) {
         int count =
                 Math.clamp(
                         (header.getLong(CONTROL_LENGTH) - CONTROL_HEADER) / Integer.BYTES,
@@ -87,14 +90,14 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
         if (count < rights.size()) {
             call.memory.writeInt(call.arg(1) + FLAGS, MSG_CTRUNC);
         }
-        rights.forEach(Description::release);
+        rights.forEach(OpenFileDescription::release);
     }
 
     private static int aligned(int length) {
         return Math.ceilDiv(length, Long.BYTES) * Long.BYTES;
     }
 
-    private static void storeSender(Call call, long result, long name, long nameLength) {
+    private static void storeSender(InterceptedCall call, long result, long name, long nameLength) {
         var sender = NetworkCalls.anySocket(call);
         if (result >= 0) {
             SocketAddresses.store(
@@ -112,21 +115,21 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
         }
     }
 
-    long sendto(Call call) {
+    long sendto(InterceptedCall call) {
         return send(call, GuestBuffers.single(call), call.intArg(3), call.arg(4), call.intArg(5));
     }
 
-    long sendmsg(Call call) {
+    long sendmsg(InterceptedCall call) {
         return sendMessage(call, call.intArg(2));
     }
 
     /// Sends only the first message, as Linux may.
-    long sendmmsg(Call call) {
+    long sendmmsg(InterceptedCall call) {
         return single(call, sendMessage(call, call.intArg(3)));
     }
 
     /// The result of a call for several messages that has transferred one.
-    private static long single(Call call, long length) {
+    private static long single(InterceptedCall call, long length) {
         if (length < 0) {
             return length;
         }
@@ -134,9 +137,9 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
         return 1;
     }
 
-    private long sendMessage(Call call, int flags) {
+    private long sendMessage(InterceptedCall call, int flags) {
         var header = call.memory.struct(call.arg(1), HEADER_SIZE);
-        var rights = call.progress == 0 ? rights(call, header) : List.<Description>of();
+        var rights = call.progress == 0 ? rights(call, header) : List.<OpenFileDescription>of();
         var unix =
                 Optional.of(NetworkCalls.anySocket(call))
                         .filter(UnixSocket.class::isInstance)
@@ -155,8 +158,8 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
         }
     }
 
-    private List<Description> rights(Call call, ByteBuffer header) {
-        var rights = new ArrayList<Description>();
+    private List<OpenFileDescription> rights(InterceptedCall call, ByteBuffer header) {
+        var rights = new ArrayList<OpenFileDescription>();
         for (long at = 0; at + CONTROL_HEADER <= header.getLong(CONTROL_LENGTH); ) {
             var control = call.memory.struct(header.getLong(CONTROL) + at, CONTROL_HEADER);
             long length = control.getLong();
@@ -179,7 +182,8 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
         return rights;
     }
 
-    private long send(Call call, GuestBuffers buffers, int flags, long name, int nameLength) {
+    private long send(
+            InterceptedCall call, GuestBuffers buffers, int flags, long name, int nameLength) {
         return switch (NetworkCalls.anySocket(call)) {
             case InetSocket socket when name != 0 && socket.calls() instanceof UdpCalls udp ->
                     udp.send(
@@ -199,7 +203,7 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
         };
     }
 
-    private static GuestBuffers buffers(Call call, ByteBuffer header) {
+    private static GuestBuffers buffers(InterceptedCall call, ByteBuffer header) {
         return GuestBuffers.vector(
                 call.memory, header.getLong(VECTOR), header.getLong(VECTOR_LENGTH));
     }

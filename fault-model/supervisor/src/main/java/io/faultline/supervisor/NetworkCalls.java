@@ -2,9 +2,9 @@ package io.faultline.supervisor;
 
 import io.faultline.jdk.Errno;
 import io.faultline.jdk.UdpCalls;
-import io.faultline.supervisor.file.Description;
 import io.faultline.supervisor.file.InetSocket;
 import io.faultline.supervisor.file.NetlinkSocket;
+import io.faultline.supervisor.file.OpenFileDescription;
 import io.faultline.supervisor.file.OpenFlags;
 import io.faultline.supervisor.file.UnixSocket;
 import io.faultline.supervisor.ptrace.ErrnoException;
@@ -21,13 +21,13 @@ record NetworkCalls(Kernel kernel) {
     private static final int SHUT_WR = 1;
 
     /// The socket in the first argument.
-    static Description anySocket(Call call) {
+    static OpenFileDescription anySocket(InterceptedCall call) {
         var description = call.description(0);
         ErrnoException.failIf(!description.isSocket(), Errno.ENOTSOCK);
         return description;
     }
 
-    long socket(Call call) {
+    long socket(InterceptedCall call) {
         int type = call.intArg(1) & TYPE_BITS;
         int flags = call.intArg(1) & OpenFlags.NON_BLOCKING;
         var sockets = kernel.host().sockets();
@@ -54,7 +54,7 @@ record NetworkCalls(Kernel kernel) {
         return call.process.descriptors.add(socket, call.arg(1));
     }
 
-    long bind(Call call) {
+    long bind(InterceptedCall call) {
         var description = anySocket(call);
         if (description instanceof InetSocket socket) {
             return socket.bind(
@@ -70,12 +70,12 @@ record NetworkCalls(Kernel kernel) {
         return 0;
     }
 
-    private static InetSocket inetSocket(Call call) {
+    private static InetSocket inetSocket(InterceptedCall call) {
         anySocket(call);
         return call.description(0, InetSocket.class, Errno.EOPNOTSUPP);
     }
 
-    long listen(Call call) {
+    long listen(InterceptedCall call) {
         if (anySocket(call) instanceof UnixSocket socket) {
             socket.listen();
         } else {
@@ -84,14 +84,14 @@ record NetworkCalls(Kernel kernel) {
         return 0;
     }
 
-    long accept(Call call, int flags) {
+    long accept(InterceptedCall call, int flags) {
         var listener = anySocket(call);
         boolean isListening =
                 listener instanceof UnixSocket unix
                         ? unix.isListening()
                         : inetSocket(call).isListening();
         if (isListening && listener.isBlocking() && listener.ready() == 0) {
-            return TransferCalls.awaitEvent(call, listener, Description.IN, -Errno.EAGAIN);
+            return TransferCalls.awaitEvent(call, listener, OpenFileDescription.IN, -Errno.EAGAIN);
         }
         var socket =
                 listener instanceof UnixSocket unix
@@ -101,7 +101,7 @@ record NetworkCalls(Kernel kernel) {
         return call.process.descriptors.add(socket, flags);
     }
 
-    long connect(Call call) {
+    long connect(InterceptedCall call) {
         if (anySocket(call) instanceof UnixSocket socket) {
             socket.connect(
                     kernel.unixNames()
@@ -125,11 +125,12 @@ record NetworkCalls(Kernel kernel) {
         }
         int result = socket.tcp().connected();
         return result == -Errno.EAGAIN
-                ? TransferCalls.awaitEvent(call, socket, Description.OUT, -Errno.EINPROGRESS)
+                ? TransferCalls.awaitEvent(
+                        call, socket, OpenFileDescription.OUT, -Errno.EINPROGRESS)
                 : result;
     }
 
-    long shutdown(Call call) {
+    long shutdown(InterceptedCall call) {
         boolean reading = call.intArg(1) != SHUT_WR;
         boolean writing = call.intArg(1) != SHUT_RD;
         return switch (anySocket(call)) {
@@ -143,24 +144,24 @@ record NetworkCalls(Kernel kernel) {
         };
     }
 
-    long getsockname(Call call) {
+    long getsockname(InterceptedCall call) {
         var name =
                 switch (anySocket(call)) {
                     case InetSocket socket -> SocketAddresses.inet(socket, socket.local());
                     case UnixSocket socket -> SocketAddresses.unix(socket.name());
-                    case Description other ->
+                    case OpenFileDescription other ->
                             SocketAddresses.netlink(((NetlinkSocket) other).port());
                 };
         SocketAddresses.store(call, call.arg(1), call.arg(2), name);
         return 0;
     }
 
-    long getpeername(Call call) {
+    long getpeername(InterceptedCall call) {
         SocketAddresses.store(call, call.arg(1), call.arg(2), peerName(anySocket(call)));
         return 0;
     }
 
-    private static byte[] peerName(Description description) {
+    private static byte[] peerName(OpenFileDescription description) {
         return switch (description) {
             case InetSocket socket when socket.calls().remote() != null ->
                     SocketAddresses.inet(socket, socket.calls().remote());

@@ -2,11 +2,11 @@ package io.faultline.supervisor;
 
 import io.faultline.jdk.Errno;
 import io.faultline.supervisor.amd64.Abi;
-import io.faultline.supervisor.file.Description;
 import io.faultline.supervisor.file.Directory;
 import io.faultline.supervisor.file.FileType;
 import io.faultline.supervisor.file.MountTable;
 import io.faultline.supervisor.file.MountTable.Location;
+import io.faultline.supervisor.file.OpenFileDescription;
 import io.faultline.supervisor.file.OpenFlags;
 import io.faultline.supervisor.ptrace.ErrnoException;
 import io.faultline.supervisor.ptrace.RealSystem;
@@ -27,7 +27,7 @@ record PathCalls(Kernel kernel) {
     private static final int W_OK = 2;
     private static final int OWNER_SHIFT = 6;
 
-    Location resolve(Call call, PathArgument argument, boolean follows) {
+    Location resolve(InterceptedCall call, PathArgument argument, boolean follows) {
         var path =
                 follows
                         ? kernel.systemFiles().followLink(call.process, argument.path())
@@ -43,13 +43,14 @@ record PathCalls(Kernel kernel) {
     }
 
     /// A device or generated file, unless the host has a file of that name.
-    private Optional<Description> special(Call call, Location location, int flags) {
+    private Optional<OpenFileDescription> special(
+            InterceptedCall call, Location location, int flags) {
         return kernel.systemFiles()
                 .open(call.process, location.name(), flags)
                 .filter(_ -> !kernel.files().exists(location));
     }
 
-    long open(Call call, PathArgument path, int flags, int mode) {
+    long open(InterceptedCall call, PathArgument path, int flags, int mode) {
         boolean creates = OpenFlags.has(flags, OpenFlags.CREATE);
         boolean follows =
                 !OpenFlags.has(flags, Abi.O_NOFOLLOW)
@@ -61,21 +62,21 @@ record PathCalls(Kernel kernel) {
         }
         if (creates
                 && !kernel.files().exists(location)
-                && FileCalls.stalls(kernel, call, location)) {
-            return Call.BLOCKED;
+                && OpenFileCalls.stalls(kernel, call, location)) {
+            return InterceptedCall.BLOCKED;
         }
         return call.process.descriptors.add(
                 kernel.files().open(location, flags, mode & PERMISSIONS & ~call.process.umask),
                 flags);
     }
 
-    private Abi.Stat stat(Call call, Location location) {
+    private Abi.Stat stat(InterceptedCall call, Location location) {
         return special(call, location, OpenFlags.READ_ONLY)
-                .map(Description::stat)
+                .map(OpenFileDescription::stat)
                 .orElseGet(() -> kernel.files().stat(location));
     }
 
-    long stat(Call call, PathArgument path, long result, int flags) {
+    long stat(InterceptedCall call, PathArgument path, long result, int flags) {
         Abi.Stat stat;
         if (path.path().isEmpty() && (flags & AT_EMPTY_PATH) != 0) {
             stat =
@@ -91,7 +92,7 @@ record PathCalls(Kernel kernel) {
         return 0;
     }
 
-    long access(Call call, PathArgument path, int wanted) {
+    long access(InterceptedCall call, PathArgument path, int wanted) {
         var location = resolve(call, path, true);
         int granted = stat(call, location).mode() >> OWNER_SHIFT;
         ErrnoException.failIf(
@@ -100,7 +101,7 @@ record PathCalls(Kernel kernel) {
         return (granted & wanted) == wanted ? 0 : -Errno.EACCES;
     }
 
-    long readlink(Call call, PathArgument path, long buffer, int size) {
+    long readlink(InterceptedCall call, PathArgument path, long buffer, int size) {
         var location = resolve(call, path, false);
         var target =
                 kernel.systemFiles()
@@ -116,21 +117,21 @@ record PathCalls(Kernel kernel) {
         return length;
     }
 
-    long chdir(Call call, PathArgument path) {
+    long chdir(InterceptedCall call, PathArgument path) {
         var location = resolve(call, path, true);
         ErrnoException.failIf(!FileType.DIRECTORY.isOf(stat(call, location)), Errno.ENOTDIR);
         call.process.directory = location.name();
         return 0;
     }
 
-    long getcwd(Call call) {
+    long getcwd(InterceptedCall call) {
         var bytes = (call.process.directory + '\0').getBytes(StandardCharsets.UTF_8);
         ErrnoException.failIf(bytes.length > call.arg(1), Errno.ERANGE);
         call.memory.write(call.arg(0), bytes);
         return bytes.length;
     }
 
-    long umask(Call call) {
+    long umask(InterceptedCall call) {
         int before = call.process.umask;
         call.process.umask = call.intArg(0) & PERMISSIONS;
         return before;

@@ -57,21 +57,21 @@ record ProcessCalls(Kernel kernel) {
     private static final int PR_SET_THP_DISABLE = 41;
     private static final int PR_GET_THP_DISABLE = 42;
 
-    long getpgid(Call call) {
+    long getpgid(InterceptedCall call) {
         return kernel.processes().get(call.process, call.intArg(0)).group;
     }
 
-    long setpgid(Call call) {
+    long setpgid(InterceptedCall call) {
         var process = kernel.processes().get(call.process, call.intArg(0));
         process.group = call.intArg(1) == 0 ? process.id : call.intArg(1);
         return 0;
     }
 
-    long getsid(Call call) {
+    long getsid(InterceptedCall call) {
         return kernel.processes().get(call.process, call.intArg(0)).session;
     }
 
-    long setsid(Call call) {
+    long setsid(InterceptedCall call) {
         var process = call.process;
         ErrnoException.failIf(process.group == process.id, Errno.EPERM);
         process.group = process.id;
@@ -79,13 +79,13 @@ record ProcessCalls(Kernel kernel) {
         return process.id;
     }
 
-    long setTidAddress(Call call) {
+    long setTidAddress(InterceptedCall call) {
         call.thread.clearOnExit = call.arg(0);
         return call.thread.id;
     }
 
     /// Older kernels refuse the other options with `EINVAL`, too.
-    long prctl(Call call) {
+    long prctl(InterceptedCall call) {
         return switch (call.intArg(0)) {
             case PR_SET_PDEATHSIG -> {
                 call.process.parentDeathSignal = call.intArg(1);
@@ -98,19 +98,19 @@ record ProcessCalls(Kernel kernel) {
         };
     }
 
-    long cloneTask(Call call) {
+    long cloneTask(InterceptedCall call) {
         return create(call, call.arg(0), call.arg(1));
     }
 
-    long fork(Call call) {
-        return create(call, Signals.SIGCHLD, 0);
+    long fork(InterceptedCall call) {
+        return create(call, SignalDelivery.SIGCHLD, 0);
     }
 
-    long vfork(Call call) {
-        return create(call, CLONE_VM | CLONE_VFORK | Signals.SIGCHLD, 0);
+    long vfork(InterceptedCall call) {
+        return create(call, CLONE_VM | CLONE_VFORK | SignalDelivery.SIGCHLD, 0);
     }
 
-    private long create(Call call, long flags, long stack) {
+    private long create(InterceptedCall call, long flags, long stack) {
         boolean isThread = (flags & CLONE_THREAD) != 0;
         ErrnoException.failIf((flags & CLONE_PIDFD) != 0, Errno.EINVAL);
         if ((flags & ~(isThread ? OF_THREAD : OF_PROCESS)) != 0) {
@@ -128,7 +128,7 @@ record ProcessCalls(Kernel kernel) {
                         call.arg(4));
         if (result == -ERESTARTNOINTR) {
             tracee.restart();
-            return Call.NO_RETURN;
+            return InterceptedCall.NO_RETURN;
         }
         if (result == -Errno.EAGAIN || result == -Errno.ENOMEM) {
             throw new IllegalStateException(
@@ -147,12 +147,12 @@ record ProcessCalls(Kernel kernel) {
         storeThreadId(call, flags, child);
         if ((flags & CLONE_VFORK) != 0) {
             child.process.vforkCall = call;
-            return call.await(null, Call.OnSignal.WAIT);
+            return call.await(null, InterceptedCall.OnSignal.WAIT);
         }
         return child.id;
     }
 
-    private static void storeThreadId(Call call, long flags, GuestThread child) {
+    private static void storeThreadId(InterceptedCall call, long flags, GuestThread child) {
         if ((flags & CLONE_PARENT_SETTID) != 0) {
             call.memory.writeInt(call.arg(2), child.id);
         }
@@ -164,26 +164,26 @@ record ProcessCalls(Kernel kernel) {
         }
     }
 
-    long execve(Call call) {
+    long execve(InterceptedCall call) {
         kernel.processes().execute(call.thread, call.pathArg(0), call.arg(1), call.arg(2));
-        return Call.NO_RETURN;
+        return InterceptedCall.NO_RETURN;
     }
 
-    long exit(Call call) {
+    long exit(InterceptedCall call) {
         kernel.processes().exit(call.thread, status(call));
-        return Call.NO_RETURN;
+        return InterceptedCall.NO_RETURN;
     }
 
-    long exitGroup(Call call) {
+    long exitGroup(InterceptedCall call) {
         kernel.processes().end(call.process, status(call));
-        return Call.NO_RETURN;
+        return InterceptedCall.NO_RETURN;
     }
 
-    private static int status(Call call) {
+    private static int status(InterceptedCall call) {
         return (call.intArg(0) & 0xFF) << Byte.SIZE;
     }
 
-    long wait4(Call call) {
+    long wait4(InterceptedCall call) {
         return awaitChild(
                 call,
                 call.intArg(0),
@@ -195,7 +195,7 @@ record ProcessCalls(Kernel kernel) {
                 });
     }
 
-    long waitid(Call call) {
+    long waitid(InterceptedCall call) {
         int selector =
                 switch (call.intArg(0)) {
                     case P_PID -> call.intArg(1);
@@ -215,7 +215,7 @@ record ProcessCalls(Kernel kernel) {
 
     /// @param selector as the first argument of `waitpid`
     private long awaitChild(
-            Call call, int selector, int options, ToLongFunction<GuestProcess> report) {
+            InterceptedCall call, int selector, int options, ToLongFunction<GuestProcess> report) {
         int group = selector == 0 ? call.process.group : -selector;
         var children =
                 kernel.processes().children(call.process).stream()
@@ -232,7 +232,9 @@ record ProcessCalls(Kernel kernel) {
         }
         int exited = call.process.exitedChildren;
         return (options & WNOHANG) == 0
-                ? call.await(() -> call.process.exitedChildren != exited, Call.OnSignal.RESTART)
+                ? call.await(
+                        () -> call.process.exitedChildren != exited,
+                        InterceptedCall.OnSignal.RESTART)
                 : 0;
     }
 }

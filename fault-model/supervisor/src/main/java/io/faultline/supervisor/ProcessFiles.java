@@ -1,9 +1,9 @@
 package io.faultline.supervisor;
 
-import io.faultline.supervisor.file.Description;
 import io.faultline.supervisor.file.GeneratedDirectory;
 import io.faultline.supervisor.file.GeneratedFile;
 import io.faultline.supervisor.file.OpenFile;
+import io.faultline.supervisor.file.OpenFileDescription;
 import io.faultline.supervisor.ptrace.GuestLauncher;
 
 import java.util.List;
@@ -30,7 +30,7 @@ record ProcessFiles(Kernel kernel) {
     /// @param rest empty for the directory itself
     record Entry(GuestProcess process, String rest) {
 
-        Optional<Description> descriptor() {
+        Optional<OpenFileDescription> descriptor() {
             return Optional.of(rest)
                     .filter(it -> it.startsWith("fd/"))
                     .flatMap(it -> number(it.substring("fd/".length())))
@@ -82,7 +82,7 @@ record ProcessFiles(Kernel kernel) {
         };
     }
 
-    Optional<Description> open(Entry entry) {
+    Optional<OpenFileDescription> open(Entry entry) {
         var process = entry.process;
         var name = process.name().substring(0, Math.min(process.name().length(), COMM_LENGTH));
         var state = process.hasExited() ? "Z" : "S";

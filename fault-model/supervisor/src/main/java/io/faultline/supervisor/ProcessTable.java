@@ -101,7 +101,9 @@ final class ProcessTable {
             if (thread == caller) {
                 throw e;
             }
-            end(caller.process, Signals.SIGSEGV); // As Linux does past the point of no return.
+            end(
+                    caller.process,
+                    SignalDelivery.SIGSEGV); // As Linux does past the point of no return.
             return;
         }
         loaded(thread, file);
@@ -223,7 +225,7 @@ final class ProcessTable {
     /// @param closesFiles whether their descriptors are closed, which their peers notice
     void killAll(boolean closesFiles) {
         var running = processes.values().stream().filter(it -> !it.hasExited()).toList();
-        running.forEach(process -> kill(process, Signals.SIGKILL));
+        running.forEach(process -> kill(process, SignalDelivery.SIGKILL));
         if (closesFiles) {
             running.forEach(this::closeFiles);
         }

@@ -1,14 +1,14 @@
 package io.faultline.supervisor;
 
 import io.faultline.jdk.Errno;
-import io.faultline.supervisor.file.Description;
+import io.faultline.supervisor.file.OpenFileDescription;
 import io.faultline.supervisor.file.OpenFlags;
 import io.faultline.supervisor.ptrace.ErrnoException;
 import io.faultline.supervisor.ptrace.Tracee;
 
 /// A simulated `signalfd(2)` descriptor, from which a native guest reads the pending signals of the
 /// process that created it.
-final class SignalFile extends Description {
+final class SignalFile extends OpenFileDescription {
     private final GuestProcess process;
     private long mask;
 
@@ -31,7 +31,7 @@ final class SignalFile extends Description {
     @Override
     public int ready() {
         for (var thread : process.threads) {
-            if ((Signals.pending(thread) & mask) != 0) {
+            if ((SignalDelivery.pending(thread) & mask) != 0) {
                 return IN;
             }
         }
@@ -39,7 +39,7 @@ final class SignalFile extends Description {
     }
 
     /// Reads one signal.
-    byte[] read(Signals signals, GuestThread reader, int limit) {
+    byte[] read(SignalDelivery signals, GuestThread reader, int limit) {
         ErrnoException.failIf(limit < Tracee.SIGNAL_INFO_SIZE, Errno.EINVAL);
         return signals.accept(reader, mask)
                 .orElseThrow(() -> new ErrnoException(Errno.EAGAIN))

@@ -27,8 +27,8 @@ record SignalInfo(int number, int code, int sender, long status) {
         int status = child.status.getAsInt();
         int signal = status & ProcessTable.SIGNAL_BITS;
         return signal == 0
-                ? new SignalInfo(Signals.SIGCHLD, CLD_EXITED, child.id, status >> Byte.SIZE)
-                : new SignalInfo(Signals.SIGCHLD, CLD_KILLED, child.id, signal);
+                ? new SignalInfo(SignalDelivery.SIGCHLD, CLD_EXITED, child.id, status >> Byte.SIZE)
+                : new SignalInfo(SignalDelivery.SIGCHLD, CLD_KILLED, child.id, signal);
     }
 
     /// As `siginfo_t`.

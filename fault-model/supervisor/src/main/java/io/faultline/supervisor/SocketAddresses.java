@@ -29,7 +29,7 @@ final class SocketAddresses {
 
     private SocketAddresses() {}
 
-    static short family(Call call, long address) {
+    static short family(InterceptedCall call, long address) {
         return call.memory.struct(address, Short.BYTES).getShort();
     }
 
@@ -37,7 +37,7 @@ final class SocketAddresses {
     /// addresses, as in a container by default.
     ///
     /// @param errno for any other IPv6 address
-    static Address load(Call call, InetSocket socket, long address, int errno) {
+    static Address load(InterceptedCall call, InetSocket socket, long address, int errno) {
         short family = family(call, address);
         ErrnoException.failIf(
                 family != AF_INET && (family != AF_INET6 || !socket.isIpv6()), Errno.EAFNOSUPPORT);
@@ -71,7 +71,7 @@ final class SocketAddresses {
     }
 
     /// A path, or an abstract name with its leading zero byte.
-    static String unixName(Call call, long address, int length) {
+    static String unixName(InterceptedCall call, long address, int length) {
         ErrnoException.failIf(
                 length < Short.BYTES || length > UNIX_SIZE || family(call, address) != AF_UNIX,
                 Errno.EINVAL);
@@ -94,7 +94,7 @@ final class SocketAddresses {
     }
 
     /// Stores a value that is cut to the guest's buffer, and its whole length.
-    static void store(Call call, long buffer, long length, byte[] value) {
+    static void store(InterceptedCall call, long buffer, long length, byte[] value) {
         if (buffer != 0) {
             call.memory.write(
                     buffer,

@@ -2,8 +2,8 @@ package io.faultline.supervisor;
 
 import io.faultline.jdk.Errno;
 import io.faultline.supervisor.amd64.Abi;
-import io.faultline.supervisor.file.Description;
 import io.faultline.supervisor.file.InetSocket;
+import io.faultline.supervisor.file.OpenFileDescription;
 import io.faultline.supervisor.file.UnixSocket;
 import io.faultline.supervisor.ptrace.ErrnoException;
 
@@ -48,21 +48,21 @@ final class SocketOptionCalls {
 
     private SocketOptionCalls() {}
 
-    /// How long a call may wait for an event; [Call#FOREVER] by default.
-    static long timeout(Description description, int event) {
+    /// How long a call may wait for an event; [InterceptedCall#FOREVER] by default.
+    static long timeout(OpenFileDescription description, int event) {
         long timeout = description instanceof InetSocket socket ? socket.timeout(event) : 0;
-        return timeout == 0 ? Call.FOREVER : timeout;
+        return timeout == 0 ? InterceptedCall.FOREVER : timeout;
     }
 
-    private static int socketOption(Call call) {
+    private static int socketOption(InterceptedCall call) {
         return call.intArg(1) == SOL_SOCKET ? call.intArg(2) : OTHER;
     }
 
-    private static int event(Call call) {
-        return call.intArg(2) == SO_RCVTIMEO ? Description.IN : Description.OUT;
+    private static int event(InterceptedCall call) {
+        return call.intArg(2) == SO_RCVTIMEO ? OpenFileDescription.IN : OpenFileDescription.OUT;
     }
 
-    static long set(Call call) {
+    static long set(InterceptedCall call) {
         if (!(NetworkCalls.anySocket(call) instanceof InetSocket socket)) {
             return 0; // Buffer sizes and the like, which a local socket ignores.
         }
@@ -100,7 +100,7 @@ final class SocketOptionCalls {
         };
     }
 
-    static long get(Call call) {
+    static long get(InterceptedCall call) {
         var description = NetworkCalls.anySocket(call);
         var value =
                 description instanceof InetSocket socket
@@ -114,7 +114,7 @@ final class SocketOptionCalls {
         return 0;
     }
 
-    private static byte[] localValue(Call call, Description description) {
+    private static byte[] localValue(InterceptedCall call, OpenFileDescription description) {
         if (!(description instanceof UnixSocket socket)) {
             throw new ErrnoException(Errno.ENOPROTOOPT);
         }
@@ -129,7 +129,7 @@ final class SocketOptionCalls {
         };
     }
 
-    private static byte[] value(Call call, InetSocket socket) {
+    private static byte[] value(InterceptedCall call, InetSocket socket) {
         if (call.intArg(1) == SOL_IPV6 && call.intArg(2) == IPV6_V6ONLY && socket.isIpv6()) {
             return integers(socket.isIpv6Only() ? 1 : 0);
         }
@@ -146,7 +146,7 @@ final class SocketOptionCalls {
             case SO_ACCEPTCONN -> integers(socket.isListening() ? 1 : 0);
             case SO_ERROR ->
                     integers(
-                            socket.isStream() && (socket.ready() & Description.ERROR) != 0
+                            socket.isStream() && (socket.ready() & OpenFileDescription.ERROR) != 0
                                     ? -socket.tcp().connected()
                                     : 0);
             case SO_RCVTIMEO, SO_SNDTIMEO -> {

@@ -1,7 +1,7 @@
 package io.faultline.supervisor;
 
+import io.faultline.supervisor.ptrace.PtraceStop;
 import io.faultline.supervisor.ptrace.SpinProbe;
-import io.faultline.supervisor.ptrace.Stop;
 import io.faultline.supervisor.ptrace.Tracee;
 
 import java.time.Duration;
@@ -38,7 +38,7 @@ final class SpinDetector {
     ///
     /// @param signal to deliver; 0 for none
     /// @return empty if it is in a loop that only another thread or a signal can end
-    Optional<Stop> run(GuestThread thread, int signal) {
+    Optional<PtraceStop> run(GuestThread thread, int signal) {
         var tracee = thread.tracee;
         synchronized (this) {
             runs++;

@@ -36,7 +36,7 @@ public final class Supervisor {
                 kernel =
                         new Kernel(
                                 host,
-                                new Scheduler.Tracing(this::enter, spins, affinity),
+                                new GuestScheduler.Tracing(this::enter, spins, affinity),
                                 command,
                                 files,
                                 defaults);

@@ -1,9 +1,9 @@
 package io.faultline.supervisor;
 
-import io.faultline.supervisor.file.Description;
 import io.faultline.supervisor.file.Device;
 import io.faultline.supervisor.file.GeneratedDirectory;
 import io.faultline.supervisor.file.GeneratedFile;
+import io.faultline.supervisor.file.OpenFileDescription;
 import io.faultline.supervisor.file.OpenFlags;
 import io.faultline.supervisor.ptrace.GuestLauncher;
 
@@ -84,7 +84,7 @@ final class SystemFiles {
     }
 
     /// Empty if the name is not that of a device or generated file.
-    Optional<Description> open(GuestProcess process, String name, int flags) {
+    Optional<OpenFileDescription> open(GuestProcess process, String name, int flags) {
         return switch (name) {
             case "/dev/null" -> Optional.of(Device.reading(flags, _ -> new byte[0]));
             case "/dev/zero" -> Optional.of(Device.reading(flags, byte[]::new));
@@ -101,7 +101,7 @@ final class SystemFiles {
         };
     }
 
-    private Optional<Description> generated(GuestProcess process, String name) {
+    private Optional<OpenFileDescription> generated(GuestProcess process, String name) {
         return switch (name) {
             case ProcessFiles.ROOT ->
                     Optional.of(new GeneratedDirectory(name, processes.processes()));

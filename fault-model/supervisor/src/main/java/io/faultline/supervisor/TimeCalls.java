@@ -56,7 +56,7 @@ record TimeCalls(Kernel kernel) {
         return clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI;
     }
 
-    long clockGettime(Call call) {
+    long clockGettime(InterceptedCall call) {
         int clock = call.intArg(0);
         long time = kernel.clock().monotonic();
         if (isRealtime(clock)) {
@@ -70,57 +70,57 @@ record TimeCalls(Kernel kernel) {
         return 0;
     }
 
-    long clockGetres(Call call) {
+    long clockGetres(InterceptedCall call) {
         call.writeTimespec(call.arg(1), 1);
         return 0;
     }
 
-    long gettimeofday(Call call) {
+    long gettimeofday(InterceptedCall call) {
         call.writeTimeval(call.arg(0), kernel.clock().realtime());
         call.memory.writeLongs(call.arg(1), 0);
         return 0;
     }
 
-    long time(Call call) {
+    long time(InterceptedCall call) {
         long seconds = kernel.clock().realtime() / GuestClock.SECOND;
         call.memory.writeLongs(call.arg(0), seconds);
         return seconds;
     }
 
-    long times(Call call) {
+    long times(InterceptedCall call) {
         call.memory.writeLongs(call.arg(0), call.process.cpuNanos / CLOCK_TICK, 0, 0, 0);
         return kernel.clock().monotonic() / CLOCK_TICK;
     }
 
-    long getrusage(Call call) {
+    long getrusage(InterceptedCall call) {
         call.memory.write(call.arg(1), new byte[RUSAGE_SIZE]);
         call.writeTimeval(call.arg(1), call.intArg(0) < 0 ? 0 : call.process.cpuNanos);
         return 0;
     }
 
-    long nanosleep(Call call) {
+    long nanosleep(InterceptedCall call) {
         return sleep(call.timeout(call.timespec(call.arg(0))), call.arg(1));
     }
 
-    long clockNanosleep(Call call) {
+    long clockNanosleep(InterceptedCall call) {
         long time = call.timespec(call.arg(2));
         return call.hasFlag(1, TIMER_ABSTIME)
                 ? sleep(call.until(new Deadline(isRealtime(call.intArg(0)), time)), 0)
                 : sleep(call.timeout(time), call.arg(3));
     }
 
-    private long sleep(Call call, long remaining) {
+    private long sleep(InterceptedCall call, long remaining) {
         call.whenInterrupted =
                 () -> call.writeTimespec(remaining, kernel.clock().remaining(call.deadline));
-        return call.await(null, Call.OnSignal.FAIL);
+        return call.await(null, InterceptedCall.OnSignal.FAIL);
     }
 
-    long schedYield(Call call) {
-        return call.timeout(YIELD).await(null, Call.OnSignal.WAIT);
+    long schedYield(InterceptedCall call) {
+        return call.timeout(YIELD).await(null, InterceptedCall.OnSignal.WAIT);
     }
 
-    long clockSpin(Call call) {
-        return call.timeout(SPIN).await(null, Call.OnSignal.WAIT);
+    long clockSpin(InterceptedCall call) {
+        return call.timeout(SPIN).await(null, InterceptedCall.OnSignal.WAIT);
     }
 
     private IntervalTimer alarmOf(GuestProcess process) {
@@ -130,19 +130,21 @@ record TimeCalls(Kernel kernel) {
                             kernel,
                             _ ->
                                     kernel.signals()
-                                            .send(process, SignalInfo.fromKernel(Signals.SIGALRM)));
+                                            .send(
+                                                    process,
+                                                    SignalInfo.fromKernel(SignalDelivery.SIGALRM)));
         }
         return process.alarm;
     }
 
-    long alarm(Call call) {
+    long alarm(InterceptedCall call) {
         var timer = alarmOf(call.process);
         long remaining = Math.ceilDiv(timer.remaining(), GuestClock.SECOND);
         timer.set(Integer.toUnsignedLong(call.intArg(0)) * GuestClock.SECOND, 0);
         return remaining;
     }
 
-    long setitimer(Call call) {
+    long setitimer(InterceptedCall call) {
         long delay = call.timeval(call.arg(1) + TIME_SIZE);
         if (call.intArg(0) != 0) {
             if (delay == 0) {
@@ -159,15 +161,15 @@ record TimeCalls(Kernel kernel) {
         return 0;
     }
 
-    long timerfdCreate(Call call) {
+    long timerfdCreate(InterceptedCall call) {
         return call.process.descriptors.add(
                 new TimerFile(kernel, isRealtime(call.intArg(0)), call.intArg(1)), call.arg(1));
     }
 
-    long timerfdSettime(Call call) {
+    long timerfdSettime(InterceptedCall call) {
         var file = call.description(0, TimerFile.class, Errno.EINVAL);
         long delay = call.timespec(call.arg(2) + TIME_SIZE);
-        if (delay != 0 && delay != Call.FOREVER && call.hasFlag(1, TIMER_ABSTIME)) {
+        if (delay != 0 && delay != InterceptedCall.FOREVER && call.hasFlag(1, TIMER_ABSTIME)) {
             delay = Math.max(1, kernel.clock().remaining(file.at(delay)));
         }
         if (call.arg(3) != 0) {

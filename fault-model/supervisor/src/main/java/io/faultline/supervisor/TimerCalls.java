@@ -20,12 +20,12 @@ record TimerCalls(Kernel kernel) {
     /// @param clock the id of its clock
     record PosixTimer(int clock, IntervalTimer timer) {}
 
-    long create(Call call) {
+    long create(InterceptedCall call) {
         var process = call.process;
         int id = process.timers.isEmpty() ? 0 : process.timers.lastKey() + 1;
         var event =
                 call.arg(1) == 0
-                        ? Abi.struct(EVENT_SIZE).putLong(id).putInt(Signals.SIGALRM)
+                        ? Abi.struct(EVENT_SIZE).putLong(id).putInt(SignalDelivery.SIGALRM)
                         : call.memory.struct(call.arg(1), EVENT_SIZE);
         int notification = event.getInt(12);
         var signal =
@@ -55,10 +55,10 @@ record TimerCalls(Kernel kernel) {
         return 0;
     }
 
-    long set(Call call) {
+    long set(InterceptedCall call) {
         var timer = timer(call);
         long delay = call.timespec(call.arg(2) + TIME_SIZE);
-        if (delay != 0 && delay != Call.FOREVER && call.hasFlag(1, TIMER_ABSTIME)) {
+        if (delay != 0 && delay != InterceptedCall.FOREVER && call.hasFlag(1, TIMER_ABSTIME)) {
             delay =
                     Math.max(
                             1,
@@ -73,7 +73,7 @@ record TimerCalls(Kernel kernel) {
         return 0;
     }
 
-    long get(Call call, long result) {
+    long get(InterceptedCall call, long result) {
         var timer = timer(call).timer;
         if (result != 0) {
             call.writeTimespec(result, timer.interval());
@@ -82,13 +82,13 @@ record TimerCalls(Kernel kernel) {
         return 0;
     }
 
-    long delete(Call call) {
+    long delete(InterceptedCall call) {
         timer(call).timer.cancel();
         call.process.timers.remove(call.intArg(0));
         return 0;
     }
 
-    private static PosixTimer timer(Call call) {
+    private static PosixTimer timer(InterceptedCall call) {
         var timer = call.process.timers.get(call.intArg(0));
         ErrnoException.failIf(timer == null, Errno.EINVAL);
         return timer;

@@ -3,10 +3,10 @@ package io.faultline.supervisor;
 import io.faultline.jdk.Disk;
 import io.faultline.jdk.Errno;
 import io.faultline.supervisor.amd64.SystemCall;
-import io.faultline.supervisor.file.Description;
 import io.faultline.supervisor.file.InetSocket;
 import io.faultline.supervisor.file.MountTable;
 import io.faultline.supervisor.file.OpenFile;
+import io.faultline.supervisor.file.OpenFileDescription;
 import io.faultline.supervisor.file.OpenFlags;
 import io.faultline.supervisor.file.SeekableFile;
 import io.faultline.supervisor.file.UnixSocket;
@@ -31,16 +31,16 @@ record TransferCalls(Kernel kernel) {
     /// Reads without taking descriptors, so any that arrive are closed.
     ///
     /// @param flags of `recv(2)`
-    long read(Call call, GuestBuffers buffers, int flags) {
+    long read(InterceptedCall call, GuestBuffers buffers, int flags) {
         long result = receive(call, buffers, flags);
         if (call.description(0) instanceof UnixSocket socket) {
-            socket.takeRights().forEach(Description::release);
+            socket.takeRights().forEach(OpenFileDescription::release);
         }
         return result;
     }
 
     /// Copies a part of a file, as `sendfile(2)`.
-    long sendfile(Call call) {
+    long sendfile(InterceptedCall call) {
         var sink = call.description(0);
         var source = call.description(1, OpenFile.class, Errno.EINVAL);
         ErrnoException.failIf(!sink.isWritable() || !source.isReadable(), Errno.EBADF);
@@ -56,19 +56,19 @@ record TransferCalls(Kernel kernel) {
             call.memory.writeLongs(call.arg(2), from + count);
             return count;
         } catch (ErrnoException e) {
-            return failOrBlock(call, sink, Description.OUT, 0, e.errno());
+            return failOrBlock(call, sink, OpenFileDescription.OUT, 0, e.errno());
         }
     }
 
     /// @param flags of `recv(2)`
-    long receive(Call call, GuestBuffers buffers, int flags) {
+    long receive(InterceptedCall call, GuestBuffers buffers, int flags) {
         var source = call.description(0);
         ErrnoException.failIf(!source.isReadable(), Errno.EBADF);
         if (source instanceof InetSocket socket && socket.isDrained()) {
             return failOrBlock(
                     call,
                     source,
-                    Description.IN,
+                    OpenFileDescription.IN,
                     flags,
                     Errno.EAGAIN); // Too common for an exception.
         }
@@ -83,11 +83,11 @@ record TransferCalls(Kernel kernel) {
                     && call.progress < buffers.length());
             return call.progress;
         } catch (ErrnoException e) {
-            return failOrBlock(call, source, Description.IN, flags, e.errno());
+            return failOrBlock(call, source, OpenFileDescription.IN, flags, e.errno());
         }
     }
 
-    private byte[] take(Call call, Description source, int limit, int flags) {
+    private byte[] take(InterceptedCall call, OpenFileDescription source, int limit, int flags) {
         if (source instanceof SignalFile signals) {
             return signals.read(kernel.signals(), call.thread, limit);
         }
@@ -104,7 +104,11 @@ record TransferCalls(Kernel kernel) {
     }
 
     private static long failOrBlock(
-            Call call, Description description, int event, int flags, int errno) {
+            InterceptedCall call,
+            OpenFileDescription description,
+            int event,
+            int flags,
+            int errno) {
         long result = call.progress > 0 ? call.progress : -errno;
         if (errno != Errno.EAGAIN || !description.isBlocking() || (flags & MSG_DONTWAIT) != 0) {
             return result;
@@ -113,17 +117,20 @@ record TransferCalls(Kernel kernel) {
     }
 
     /// Blocks until a description is ready, or its socket timeout expires.
-    static long awaitEvent(Call call, Description description, int event, long onTimeout) {
+    static long awaitEvent(
+            InterceptedCall call, OpenFileDescription description, int event, long onTimeout) {
         long timeout = SocketOptionCalls.timeout(description, event);
-        int wakes = event | Description.ERROR | Description.HANGUP;
+        int wakes = event | OpenFileDescription.ERROR | OpenFileDescription.HANGUP;
         return call.timeout(timeout)
                 .await(
                         () -> (description.ready() & wakes) != 0,
-                        timeout == Call.FOREVER ? Call.OnSignal.RESTART : Call.OnSignal.FAIL,
+                        timeout == InterceptedCall.FOREVER
+                                ? InterceptedCall.OnSignal.RESTART
+                                : InterceptedCall.OnSignal.FAIL,
                         onTimeout);
     }
 
-    long readAt(Call call, GuestBuffers buffers) {
+    long readAt(InterceptedCall call, GuestBuffers buffers) {
         ErrnoException.failIf(call.arg(3) < 0, Errno.EINVAL);
         var bytes =
                 call.description(0, SeekableFile.class, Errno.ESPIPE)
@@ -133,7 +140,7 @@ record TransferCalls(Kernel kernel) {
     }
 
     /// @param flags of `send(2)`
-    long write(Call call, GuestBuffers buffers, int flags) {
+    long write(InterceptedCall call, GuestBuffers buffers, int flags) {
         var sink = call.description(0);
         ErrnoException.failIf(!sink.isWritable(), Errno.EBADF);
         if (sink instanceof OpenFile file) {
@@ -151,22 +158,28 @@ record TransferCalls(Kernel kernel) {
                         .send(
                                 call.thread,
                                 new SignalInfo(
-                                        Signals.SIGPIPE, SignalInfo.SI_USER, call.process.id, 0));
+                                        SignalDelivery.SIGPIPE,
+                                        SignalInfo.SI_USER,
+                                        call.process.id,
+                                        0));
             }
-            return failOrBlock(call, sink, Description.OUT, flags, e.errno());
+            return failOrBlock(call, sink, OpenFileDescription.OUT, flags, e.errno());
         }
     }
 
-    long writeAt(Call call, GuestBuffers buffers) {
+    long writeAt(InterceptedCall call, GuestBuffers buffers) {
         var file = call.description(0, OpenFile.class, Errno.ESPIPE);
         ErrnoException.failIf(!file.isWritable(), Errno.EBADF);
         return writeFile(call, file, buffers, data -> file.writeAt(call.arg(3), data));
     }
 
     private long writeFile(
-            Call call, OpenFile file, GuestBuffers buffers, ToIntFunction<byte[]> write) {
-        if (FileCalls.stalls(kernel, call, file)) {
-            return Call.BLOCKED;
+            InterceptedCall call,
+            OpenFile file,
+            GuestBuffers buffers,
+            ToIntFunction<byte[]> write) {
+        if (OpenFileCalls.stalls(kernel, call, file)) {
+            return InterceptedCall.BLOCKED;
         }
         int count = write.applyAsInt(traced(call, buffers.gather(0, buffers.length())));
         if (file.mount() != MountTable.Mount.DISK
@@ -188,7 +201,7 @@ record TransferCalls(Kernel kernel) {
                         result -> kernel.scheduler().complete(call, result < 0 ? result : count));
     }
 
-    private static byte[] traced(Call call, byte[] data) {
+    private static byte[] traced(InterceptedCall call, byte[] data) {
         if (call.details != null) {
             var checksum = new CRC32();
             checksum.update(data);

@@ -65,7 +65,7 @@ final class Axes {
     }
 
     /// Round numbers from one to another, about so many.
-    static List<Label> steps(double from, double to, int most, Scale scale) {
+    static List<Label> steps(double from, double to, int most, ValueUnit scale) {
         double unit = unit((to - from) / most);
         var labels = new ArrayList<Label>();
         for (double at = Math.ceil(from / unit) * unit; at <= to; at += unit) {

@@ -32,7 +32,7 @@ final class Bars {
         var domains = Domains.of(result);
         double pixel = HealthMap.seconds(result.outcome().clock()) / PIXELS;
         health.faults().forEach(fault -> fault(fault, domains, pixel, bars));
-        bars.addAll(Disputes.of(result));
+        bars.addAll(OwnershipDisputes.of(result));
         findings(result, bars);
         violations(result, bars);
         return bars;

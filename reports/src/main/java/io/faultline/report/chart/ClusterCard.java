@@ -4,7 +4,7 @@ import io.faultline.kernel.SimTime;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.report.chart.ClusterMap.Look;
 import io.faultline.report.html.Html;
-import io.faultline.report.html.Instants;
+import io.faultline.report.html.TimestampFormat;
 import io.faultline.report.text.NameRanges;
 
 import java.util.List;
@@ -17,9 +17,9 @@ public final class ClusterCard {
     private static final int MOST_NAMES = 4;
 
     private final ClusterMap map;
-    private final Instants times;
+    private final TimestampFormat times;
 
-    public ClusterCard(ClusterMap map, Instants times) {
+    public ClusterCard(ClusterMap map, TimestampFormat times) {
         this.map = map;
         this.times = times;
     }

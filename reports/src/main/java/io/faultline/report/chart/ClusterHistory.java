@@ -2,8 +2,8 @@ package io.faultline.report.chart;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
+import io.faultline.model.cluster.NetworkPartitionState;
 import io.faultline.model.cluster.NodeId;
-import io.faultline.model.cluster.Parting;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.cluster.PartitionStatus;
 import io.faultline.model.cluster.Topology;
@@ -60,7 +60,7 @@ final class ClusterHistory {
     private static final int MOST_WAYS = 6;
 
     private final Trace trace;
-    private final Spots spots;
+    private final ClusterLayout spots;
     private final boolean membersLead;
     private final long step;
     private final Course course;
@@ -85,11 +85,11 @@ final class ClusterHistory {
     private int worst;
     private Optional<SimTime> telling = Optional.empty();
 
-    ClusterHistory(Trace trace, Spots spots, SimTime end, boolean membersLead) {
+    ClusterHistory(Trace trace, ClusterLayout spots, SimTime end, boolean membersLead) {
         this.trace = trace;
         this.spots = spots;
         this.membersLead = membersLead;
-        this.step = spots.residents().size() > Spots.MOST ? end.nanos() / STEPS : 0;
+        this.step = spots.residents().size() > ClusterLayout.MOST ? end.nanos() / STEPS : 0;
         this.inCharge = membersLead ? "none" : Topology.COORDINATOR.name();
         for (int i = 0; i < spots.all().size(); i++) {
             looks.add(new ArrayList<>());
@@ -257,7 +257,7 @@ final class ClusterHistory {
         stale.clear();
     }
 
-    private Look look(Spots.Spot spot) {
+    private Look look(ClusterLayout.Spot spot) {
         if (spot.nodes().getFirst().equals(Topology.COORDINATOR)) {
             return new Look(
                     coordinator.isPresent() ? Tone.DOWN : Tone.UP,
@@ -329,11 +329,14 @@ final class ClusterHistory {
         }
     }
 
-    ClusterMap read(List<Parting> partings) {
+    ClusterMap read(List<NetworkPartitionState> partings) {
         course.read();
         renew(trace.size() == 0 ? SimTime.ZERO : trace.get(trace.size() - 1).time());
         var cuts = new ArrayList<Change<Cut>>();
-        cuts.add(new Change<>(SimTime.ZERO, cut(new Parting(SimTime.ZERO, List.of(), List.of()))));
+        cuts.add(
+                new Change<>(
+                        SimTime.ZERO,
+                        cut(new NetworkPartitionState(SimTime.ZERO, List.of(), List.of()))));
         partings.forEach(parting -> cuts.add(new Change<>(parting.since(), cut(parting))));
         var all = new ArrayList<ClusterMap.Spot>();
         for (int i = 0; i < looks.size(); i++) {
@@ -346,7 +349,7 @@ final class ClusterHistory {
     }
 
     /// Labels the sides of a network partition with letters, except fully connected sides.
-    private Cut cut(Parting parting) {
+    private Cut cut(NetworkPartitionState parting) {
         var letters = new TreeMap<Integer, String>();
         parting.closed().forEach(way -> letters.put(way.from(), ""));
         parting.closed().forEach(way -> letters.put(way.to(), ""));
@@ -373,13 +376,14 @@ final class ClusterHistory {
         return number < 26 ? String.valueOf((char) ('A' + number)) : "A" + number;
     }
 
-    private static String sentence(Parting parting, Map<Integer, String> letters) {
+    private static String sentence(NetworkPartitionState parting, Map<Integer, String> letters) {
         if (parting.isWhole()) {
             return "connected";
         }
         var ways = new ArrayList<String>();
         for (var way : parting.closed()) {
-            boolean isBoth = parting.closed().contains(new Parting.Way(way.to(), way.from()));
+            boolean isBoth =
+                    parting.closed().contains(new NetworkPartitionState.Way(way.to(), way.from()));
             if (!isBoth || way.from() < way.to()) {
                 ways.add(
                         letters.get(way.from())

@@ -76,7 +76,7 @@ public record ClusterMap(
     }
 
     private static Optional<ClusterMap> of(Trace trace, Result result, boolean membersLead) {
-        var spots = Spots.of(trace, result.places(), !membersLead);
+        var spots = ClusterLayout.of(trace, result.places(), !membersLead);
         return spots.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
@@ -90,7 +90,7 @@ public record ClusterMap(
     /// @param membersLead whether members elect a leader; otherwise there is a coordinator
     public static Optional<ClusterMap> atStart(
             Trace trace, Map<PartitionId, Location> places, boolean membersLead) {
-        var spots = Spots.of(trace, places, !membersLead);
+        var spots = ClusterLayout.of(trace, places, !membersLead);
         return spots.isEmpty()
                 ? Optional.empty()
                 : Optional.of(

@@ -35,7 +35,7 @@ public record CoverageCurve(SortedMap<Long, Long> features, long runs) {
         line.add(runs, most);
         var renderer = new XYStepRenderer();
         renderer.setSeriesStroke(0, new BasicStroke(2));
-        renderer.setSeriesPaint(0, Tradeoff.Role.FRONT.ink().paint());
+        renderer.setSeriesPaint(0, ParetoChart.Role.FRONT.ink().paint());
         var plot = Axes.plot(axis(runs), axis(most));
         plot.setRangeGridlinesVisible(true);
         plot.setInsets(new RectangleInsets(8, 0, 0, 8));
@@ -46,7 +46,7 @@ public record CoverageCurve(SortedMap<Long, Long> features, long runs) {
 
     private static ValueAxis axis(double most) {
         double top = Math.max(LINES, most) * MARGIN;
-        var axis = Axes.labelled(0, top, Axes.steps(0, top, LINES, Scale.NUMBER), Ink.MUTED);
+        var axis = Axes.labelled(0, top, Axes.steps(0, top, LINES, ValueUnit.NUMBER), Ink.MUTED);
         axis.setInverted(false);
         return axis;
     }

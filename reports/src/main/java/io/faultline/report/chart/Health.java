@@ -34,7 +34,7 @@ import io.faultline.model.observation.Observed.StatusChanged;
 import io.faultline.report.Result;
 import io.faultline.report.course.Aside;
 import io.faultline.report.course.Course;
-import io.faultline.report.course.Strike;
+import io.faultline.report.course.InjectionId;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -182,7 +182,7 @@ record Health(
         private final SimTime end;
         private final Map<PartitionId, Partition> partitions = new TreeMap<>();
         private final Map<String, List<PartitionId>> residents = new TreeMap<>();
-        private final Map<Strike, OpenFault> open = new TreeMap<>();
+        private final Map<InjectionId, OpenFault> open = new TreeMap<>();
         private final List<OpenFault> closed = new ArrayList<>();
         private final Map<String, OpenOutage> outages = new TreeMap<>();
         private final Changes<String> belief = new Changes<>();
@@ -233,11 +233,13 @@ record Health(
                         }
                     });
             on(MemberReturned.class, (now, it) -> serve(it.node(), now));
-            on(FaultInjected.class, (now, it) -> open.put(Strike.of(it), new OpenFault(it, now)));
+            on(
+                    FaultInjected.class,
+                    (now, it) -> open.put(InjectionId.of(it), new OpenFault(it, now)));
             on(
                     FaultHealed.class,
                     (now, it) -> {
-                        var fault = open.remove(Strike.of(it));
+                        var fault = open.remove(InjectionId.of(it));
                         if (fault != null) {
                             fault.to = now;
                             closed.add(fault);
@@ -307,7 +309,7 @@ record Health(
         /// A partition or node goes down, by a fault if one led to it.
         private void begin(
                 String who, Optional<NodeId> node, List<PartitionId> those, Trace.Entry entry) {
-            Strike.behind(entry, course.trace())
+            InjectionId.behind(entry, course.trace())
                     .map(open::get)
                     .ifPresent(fault ->
                             outages.putIfAbsent(

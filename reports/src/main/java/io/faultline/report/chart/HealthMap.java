@@ -59,7 +59,7 @@ public record HealthMap() implements Figure {
             return Drawing.nothing("No shard was placed or changed status in this run.");
         }
         var bars = Bars.of(health, result);
-        var reigns = Reigns.of(result);
+        var reigns = LeadershipLanes.of(result);
         var legend = legend(health, bars);
         legend.addAll(reigns.legend());
         return new Drawing(
@@ -125,9 +125,9 @@ public record HealthMap() implements Figure {
         return Kind.name(cause).replace('-', ' ');
     }
 
-    private String svg(Health health, List<Bar> bars, Reigns reigns, Result result) {
+    private String svg(Health health, List<Bar> bars, LeadershipLanes reigns, Result result) {
         double end = Math.max(seconds(result.outcome().clock()), 1e-9);
-        var groups = Group.of(health.rows(), result.outcome().clock());
+        var groups = ShardGroup.of(health.rows(), result.outcome().clock());
         int height = Math.clamp(640 / Math.max(1, groups.size()), 7, 24);
         var lanes = Lanes.of(bars, end, WIDTH - MARGIN - NAMES, MARGIN);
         var edges = edges(result.phases(), result.outcome().clock());
@@ -151,7 +151,7 @@ public record HealthMap() implements Figure {
 
     /// The phases, who led, and the bars.
     private static XYPlot above(
-            Phases phases, Reigns reigns, Lanes lanes, List<SimTime> edges, double end) {
+            Phases phases, LeadershipLanes reigns, Lanes lanes, List<SimTime> edges, double end) {
         var labels = new ArrayList<Label>();
         labels.add(new Label(0.5, "phase"));
         for (var name : reigns.names()) {
@@ -257,7 +257,7 @@ public record HealthMap() implements Figure {
             this.height = height;
         }
 
-        XYPlot plot(Health health, List<Group> groups) {
+        XYPlot plot(Health health, List<ShardGroup> groups) {
             quorum(health);
             coordinator(health);
             paused = health.paused();
@@ -306,7 +306,7 @@ public record HealthMap() implements Figure {
         /// A row for each partition, or for each group of them.
         ///
         /// @return the labels of each kind of domain, the smallest first
-        private List<List<Label>> partitions(List<Group> rows) {
+        private List<List<Label>> partitions(List<ShardGroup> rows) {
             var kinds =
                     domains.kinds().stream()
                             .filter(kind ->
@@ -346,7 +346,7 @@ public record HealthMap() implements Figure {
         }
 
         /// The first kind of domain in which two rows differ, or as many as there are.
-        private static int changed(Group one, Group other, List<Domain> kinds) {
+        private static int changed(ShardGroup one, ShardGroup other, List<Domain> kinds) {
             int kind = 0;
             while (kind < kinds.size()
                     && one.place().in(kinds.get(kind)).equals(other.place().in(kinds.get(kind)))) {
@@ -358,7 +358,7 @@ public record HealthMap() implements Figure {
         private void close(
                 List<Domain> kinds,
                 int from,
-                Group last,
+                ShardGroup last,
                 double[] begins,
                 List<List<Label>> columns) {
             for (int kind = from; kind < kinds.size(); kind++) {
@@ -373,7 +373,7 @@ public record HealthMap() implements Figure {
         }
 
         /// How many of a group were in each state is how high it is drawn.
-        private void row(Group group, boolean named) {
+        private void row(ShardGroup group, boolean named) {
             var band = next(named ? group.name() : "", Ink.HEALTHY);
             paused.forEach(pause -> band.halted(pause, "all of " + group.name()));
             var who = " of " + group.name() + " (" + group.story() + ") ";

@@ -16,7 +16,8 @@ import java.util.OptionalDouble;
 ///
 /// @param points in the order of the values, which are drawn at equal distances
 /// @param bound the goal for the metric, if it has one
-public record SettingCurve(String title, Scale scale, List<Point> points, OptionalDouble bound) {
+public record SettingCurve(
+        String title, ValueUnit scale, List<Point> points, OptionalDouble bound) {
 
     private static final int WIDTH = 420;
     private static final int HEIGHT = 260;
@@ -25,7 +26,7 @@ public record SettingCurve(String title, Scale scale, List<Point> points, Option
     private static final double MARGIN = 0.08;
 
     /// The metric at one value of the setting.
-    public record Point(String label, double value, Tradeoff.Role role) {}
+    public record Point(String label, double value, ParetoChart.Role role) {}
 
     public SettingCurve {
         points = List.copyOf(points);
@@ -61,11 +62,11 @@ public record SettingCurve(String title, Scale scale, List<Point> points, Option
         data.addSeries(line);
         renderer.setSeriesLinesVisible(0, true);
         renderer.setSeriesStroke(0, new BasicStroke(2));
-        style(renderer, 0, Tradeoff.Role.FRONT);
+        style(renderer, 0, ParetoChart.Role.FRONT);
         for (int i = 0; i < points.size(); i++) {
             var point = points.get(i);
             line.add(i, point.value());
-            if (point.role() == Tradeoff.Role.TODAY || point.role() == Tradeoff.Role.BEST) {
+            if (point.role() == ParetoChart.Role.TODAY || point.role() == ParetoChart.Role.BEST) {
                 var marked = new XYSeries(point.role());
                 marked.add(i, point.value());
                 style(renderer, data.getSeriesCount(), point.role());
@@ -79,7 +80,7 @@ public record SettingCurve(String title, Scale scale, List<Point> points, Option
         return FigureGraphics.svg(title, plot, WIDTH, HEIGHT);
     }
 
-    private static void style(XYLineAndShapeRenderer renderer, int series, Tradeoff.Role role) {
+    private static void style(XYLineAndShapeRenderer renderer, int series, ParetoChart.Role role) {
         renderer.setSeriesPaint(series, role.ink().paint());
         renderer.setSeriesShape(series, role.shape());
     }

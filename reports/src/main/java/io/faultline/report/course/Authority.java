@@ -52,7 +52,7 @@ public final class Authority {
         var first = inCharge();
         for (var entry : trace.only(HandlerPlaced.class, ByAuthority.class)) {
             if (first.hear(entry) != entry.what()) {
-                return new Reading(trace, inCharge()).trace();
+                return new ControllerTrace(trace, inCharge()).trace();
             }
         }
         return trace;
@@ -60,7 +60,7 @@ public final class Authority {
 
     /// A trace from the viewpoint of the named controller.
     public static Trace named(String name, Trace trace) {
-        return new Reading(trace, named(name)).trace();
+        return new ControllerTrace(trace, named(name)).trace();
     }
 
     /// A trace from the viewpoint of the controller that produced an entry; for any other entry,

@@ -2,7 +2,7 @@ package io.faultline.report.course;
 
 import io.faultline.kernel.Observation;
 import io.faultline.kernel.Trace;
-import io.faultline.model.history.Requests;
+import io.faultline.model.history.RecordedRequests;
 import io.faultline.report.invariant.history.ClientHistory;
 import io.faultline.report.invariant.history.Servers;
 
@@ -35,7 +35,7 @@ public final class Course {
     private final Supplier<Trace> trace;
     private final Predicate<Class<?>> expected;
     private final Servers servers;
-    private final Requests requests;
+    private final RecordedRequests requests;
     private final Map<Class<?>, Object> known = new HashMap<>();
     private final Map<Class<?>, List<Reader>> readers = new HashMap<>();
     private final Map<Class<?>, BiConsumer<Trace.Entry, Observation>[]> concerned = new HashMap<>();
@@ -54,12 +54,12 @@ public final class Course {
 
     /// @param trace the trace of a finished run, from one controller's viewpoint
     public Course(Trace trace) {
-        this(trace, Servers.UNDECLARED, Requests.NONE);
+        this(trace, Servers.UNDECLARED, RecordedRequests.NONE);
     }
 
     /// @param servers the hosts whose output is not part of the [#clientHistory]
     /// @param requests the requests behind the history's calls
-    public Course(Trace trace, Servers servers, Requests requests) {
+    public Course(Trace trace, Servers servers, RecordedRequests requests) {
         this(() -> trace, trace.has(Aside.class) ? _ -> true : trace::has, servers, requests);
     }
 
@@ -68,7 +68,7 @@ public final class Course {
             Supplier<Trace> trace,
             Predicate<Class<?>> expected,
             Servers servers,
-            Requests requests) {
+            RecordedRequests requests) {
         this.requests = requests;
         this.servers = servers;
         this.trace = trace;
@@ -84,7 +84,11 @@ public final class Course {
 
     /// @param servers the hosts whose output is not part of the [#clientHistory]
     public static Course as(Authority authority, Trace trace, Servers servers) {
-        return new Course(new Reading(trace, authority)::trace, _ -> true, servers, Requests.NONE);
+        return new Course(
+                new ControllerTrace(trace, authority)::trace,
+                _ -> true,
+                servers,
+                RecordedRequests.NONE);
     }
 
     /// The trace of the run so far.
@@ -282,17 +286,17 @@ public final class Course {
     }
 
     /// Which peers have excluded which others.
-    public Separations separations() {
-        return known(Separations.class, Separations::new);
+    public PeerExclusionTracker separations() {
+        return known(PeerExclusionTracker.class, PeerExclusionTracker::new);
     }
 
     /// Which failure declarations were unnecessary.
-    public Comebacks comebacks() {
-        return known(Comebacks.class, Comebacks::new);
+    public UnnecessaryFailureTracker comebacks() {
+        return known(UnnecessaryFailureTracker.class, UnnecessaryFailureTracker::new);
     }
 
     /// Where shards are placed.
-    public Whereabouts whereabouts() {
-        return known(Whereabouts.class, Whereabouts::new);
+    public PlacementTracker whereabouts() {
+        return known(PlacementTracker.class, PlacementTracker::new);
     }
 }

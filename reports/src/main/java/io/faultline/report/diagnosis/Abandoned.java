@@ -8,7 +8,7 @@ import io.faultline.model.observation.Observed.PartitionDown;
 import io.faultline.model.observation.Observed.PartitionUp;
 import io.faultline.report.course.Course;
 import io.faultline.report.text.Ranks;
-import io.faultline.report.verdict.OfTruth;
+import io.faultline.report.verdict.GroundTruthBased;
 
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +21,7 @@ import java.util.TreeMap;
         "shards are down at the end of the run, and nothing would detect it\n"
             + "shards are down when the run ends, and the system has no mechanism that would detect"
             + " it: no detector, barrier, ghosts or script, and no members that monitor each other")
-public record Abandoned() implements Diagnosis, OfTruth {
+public record Abandoned() implements Diagnosis, GroundTruthBased {
 
     @Override
     public Optional<String> grave(String subtype) {

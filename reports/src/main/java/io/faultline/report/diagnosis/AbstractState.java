@@ -91,8 +91,8 @@ final class AbstractState {
         ///
         /// @param code a distinct number for each unhealthy state; 0 if healthy
         /// @param open whether the shard is being handled, or should be
-        /// @param stuck whether the shard has failed and nothing is done, although its retries
-        ///   are not exhausted
+        /// @param stuck whether the shard has failed and nothing is done, although its retries are
+        ///   not exhausted
         record Counted(int code, boolean open, boolean suspected, boolean stuck) {
             static final Counted NOTHING = new Counted(0, false, false, false);
         }

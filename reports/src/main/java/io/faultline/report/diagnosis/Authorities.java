@@ -91,7 +91,7 @@ final class Authorities {
     }
 
     /// All of a run, in the order in which they ended. Where members elect leaders, those and their
-    /// controllers are left to [Pretenders].
+    /// controllers are left to [StaleLeaders].
     static List<Rivalry> rivalries(History history) {
         if (!history.has(HandlerPlaced.class)) {
             return List.of();

@@ -8,9 +8,9 @@ import io.faultline.report.text.Kinds;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
-import io.faultline.report.verdict.Harm;
+import io.faultline.report.verdict.GroundTruthBased;
 import io.faultline.report.verdict.Judgement;
-import io.faultline.report.verdict.OfTruth;
+import io.faultline.report.verdict.Severity;
 
 import java.util.Comparator;
 import java.util.List;
@@ -79,8 +79,8 @@ public sealed interface Diagnosis
     /// What it does to those who use the system, if the run does not end with it.
     ///
     /// @param subtype which variety of it; empty if there is only one
-    default Harm harm(String subtype) {
-        return Harm.SERVICE;
+    default Severity harm(String subtype) {
+        return Severity.SERVICE;
     }
 
     /// Finds it in a run, in order of time.
@@ -90,7 +90,7 @@ public sealed interface Diagnosis
 
     private List<Finding> findAndSayWho(History history) {
         var found = find(history);
-        return found.isEmpty() || this instanceof OfTruth
+        return found.isEmpty() || this instanceof GroundTruthBased
                 ? found
                 : Authority.shownIn(history.trace())
                         .map(who -> found.stream().map(finding -> finding.as(who)).toList())
@@ -101,8 +101,8 @@ public sealed interface Diagnosis
     List<Finding> find(History history);
 
     /// Where it is looked for in a run.
-    default Sought searched(History history) {
-        return Sought.EVERYWHERE;
+    default DiagnosisScope searched(History history) {
+        return DiagnosisScope.EVERYWHERE;
     }
 
     /// All kinds.

@@ -17,7 +17,7 @@ import io.faultline.report.course.Leaders;
 import io.faultline.report.course.Leaders.Lead;
 import io.faultline.report.diagnosis.Finding.Certainty;
 import io.faultline.report.text.Quantity;
-import io.faultline.report.verdict.OfTruth;
+import io.faultline.report.verdict.GroundTruthBased;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,7 +47,7 @@ import java.util.Set;
             + " elect a leader that loses its majority within B. Elections that fail while a"
             + " majority follows a leader do not count. The livelock is over once the last leader"
             + " has lasted three times the longest interval between elections")
-public record ElectionLivelock() implements Diagnosis, OfTruth {
+public record ElectionLivelock() implements Diagnosis, GroundTruthBased {
 
     private static final int LEAST = 10;
     private static final int PATIENCE = 3;
@@ -58,10 +58,10 @@ public record ElectionLivelock() implements Diagnosis, OfTruth {
     }
 
     @Override
-    public Sought searched(History history) {
+    public DiagnosisScope searched(History history) {
         return history.has(ElectionObserved.class)
                 ? history.searchedStretches()
-                : Sought.nowhere("no member stood for election");
+                : DiagnosisScope.nowhere("no member stood for election");
     }
 
     /// The evidence: the elections, none of which produced a stable leader.

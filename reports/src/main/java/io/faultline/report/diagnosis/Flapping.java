@@ -9,7 +9,7 @@ import io.faultline.model.observation.Observed.PartitionDown;
 import io.faultline.model.observation.Observed.StatusChanged;
 import io.faultline.report.course.Course;
 import io.faultline.report.text.Quantity;
-import io.faultline.report.verdict.Harm;
+import io.faultline.report.verdict.Severity;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,18 +33,18 @@ public record Flapping() implements Diagnosis {
     private static final int TIMES = 3;
 
     @Override
-    public Harm harm(String subtype) {
-        return Harm.RISK;
+    public Severity harm(String subtype) {
+        return Severity.RISK;
     }
 
     @Override
-    public Sought searched(History history) {
+    public DiagnosisScope searched(History history) {
         boolean wasDown = history.trace().has(PartitionDown.class);
         return wasDown && history.lastFault().entry() >= 0
-                ? Sought.only(
+                ? DiagnosisScope.only(
                         "live shards throughout, and all shards after the last fault ended at %s"
                                 .formatted(history.lastFault().at()))
-                : Sought.EVERYWHERE;
+                : DiagnosisScope.EVERYWHERE;
     }
 
     /// When a partition stopped being healthy.

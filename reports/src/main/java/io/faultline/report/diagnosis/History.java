@@ -98,24 +98,24 @@ public final class History {
     }
 
     /// The time after the last fault.
-    Sought searchedAfterFaults() {
+    DiagnosisScope searchedAfterFaults() {
         var from = lastFault().at();
         if (!from.isBefore(circumstances.end())) {
-            return Sought.nowhere("the last fault lasted until the end of the run");
+            return DiagnosisScope.nowhere("the last fault lasted until the end of the run");
         }
         return lastFault().entry() < 0 && circumstances.core().isWhole()
-                ? Sought.EVERYWHERE
-                : Sought.only("from the end of the last fault at " + from + expected());
+                ? DiagnosisScope.EVERYWHERE
+                : DiagnosisScope.only("from the end of the last fault at " + from + expected());
     }
 
     /// All [#stretches].
-    Sought searchedStretches() {
+    DiagnosisScope searchedStretches() {
         var from = lastFault().at();
         if (!from.isBefore(circumstances.end())) {
             return searchedAfterFaults();
         }
         if (stretches().isEmpty()) {
-            return Sought.nowhere(
+            return DiagnosisScope.nowhere(
                     "no majority was up, or the coordinator was down, after the last fault ended at %s"
                             .formatted(from));
         }
@@ -126,7 +126,7 @@ public final class History {
         int more = stretches().size() - MOST_STRETCHES;
         return isAll
                 ? searchedAfterFaults()
-                : Sought.only(
+                : DiagnosisScope.only(
                         "from "
                                 + stretches().stream()
                                         .map(stretch -> stretch.from() + " to " + stretch.end())

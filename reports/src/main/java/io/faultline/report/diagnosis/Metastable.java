@@ -55,10 +55,10 @@ public record Metastable() implements Diagnosis {
     private static final MathContext TWO_DIGITS = new MathContext(2);
 
     @Override
-    public Sought searched(History history) {
+    public DiagnosisScope searched(History history) {
         var found = history.throughput();
         if (found.isEmpty()) {
-            return Sought.nowhere(
+            return DiagnosisScope.nowhere(
                     "too few operations completed before the first fault to give a baseline");
         }
         var sought = history.searchedStretches();
@@ -67,7 +67,7 @@ public record Metastable() implements Diagnosis {
         var from = settled.isAfter(history.lastFault().at()) ? settled : history.lastFault().at();
         if (!sought.isNowhere()
                 && found.get().windows() - found.get().firstFrom(from) < LEAST_LOW) {
-            return Sought.nowhere(
+            return DiagnosisScope.nowhere(
                     "the check needs %s, but the run ended %s after the last fault or load change"
                             .formatted(
                                     Quantity.time(
@@ -80,7 +80,7 @@ public record Metastable() implements Diagnosis {
         }
         return sought.isNowhere() || !from.equals(settled) || settled.equals(SimTime.ZERO)
                 ? sought
-                : Sought.only("from the last load change at " + settled);
+                : DiagnosisScope.only("from the last load change at " + settled);
     }
 
     /// How many operations were completed, second by second or in longer windows.
@@ -216,7 +216,8 @@ public record Metastable() implements Diagnosis {
         }
         int windows = throughput.windows();
         var well = well(history, throughput);
-        var shortfall = new Shortfall(throughput, known.offered(), core.size(), known.end());
+        var shortfall =
+                new ThroughputShortfall(throughput, known.offered(), core.size(), known.end());
         var findings = new ArrayList<Finding>();
         int from = -1;
         int last = -1;

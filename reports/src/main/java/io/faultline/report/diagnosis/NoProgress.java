@@ -10,7 +10,7 @@ import io.faultline.model.observation.JobObserved.JobStarted;
 import io.faultline.model.observation.JobObserved.JobStranded;
 import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.report.text.Quantity;
-import io.faultline.report.verdict.OfTruth;
+import io.faultline.report.verdict.GroundTruthBased;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ import java.util.TreeMap;
             + " checkpoint afterwards, and the run ends within twice the longest interval between"
             + " two rollbacks. Also found if no shard can run a job for longer than `expect.slo`,"
             + " until the end of the run")
-public record NoProgress() implements Diagnosis, OfTruth {
+public record NoProgress() implements Diagnosis, GroundTruthBased {
 
     private static final int RETURNS = 3;
 

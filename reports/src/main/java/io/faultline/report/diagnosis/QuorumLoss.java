@@ -5,7 +5,7 @@ import io.faultline.model.Definition;
 import io.faultline.model.Kind;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.cluster.PartitionId;
-import io.faultline.model.fault.Impact;
+import io.faultline.model.fault.ImpactCategory;
 import io.faultline.model.observation.Observed.ActionTaken;
 import io.faultline.model.observation.Observed.DownCause;
 import io.faultline.model.observation.Observed.FaultHealed;
@@ -24,7 +24,7 @@ import io.faultline.model.observation.Observed.QuorumGone;
 import io.faultline.model.observation.Observed.QuorumJudged;
 import io.faultline.model.observation.Observed.RetryScheduled;
 import io.faultline.report.course.Course;
-import io.faultline.report.course.Strike;
+import io.faultline.report.course.InjectionId;
 import io.faultline.report.diagnosis.Finding.Certainty;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.text.Ranks;
@@ -191,7 +191,7 @@ public record QuorumLoss() implements Diagnosis {
     private static final class Victims {
         final Set<PartitionId> down = new TreeSet<>();
         final Set<PartitionId> recovered = new TreeSet<>();
-        final Map<Strike, List<PartitionId>> crashes = new HashMap<>();
+        final Map<InjectionId, List<PartitionId>> crashes = new HashMap<>();
         final Map<PartitionId, NodeId> places = new TreeMap<>();
         final Set<NodeId> gone = new HashSet<>(); // asked for members, never iterated
 
@@ -200,8 +200,8 @@ public record QuorumLoss() implements Diagnosis {
             var course = new Course(trace);
             course.on(FaultInjected.class)
                     .then((_, it) -> {
-                        if (Impact.CRASH.isCausedBy(it)) {
-                            crashes.put(Strike.of(it), it.targets());
+                        if (ImpactCategory.CRASH.isCausedBy(it)) {
+                            crashes.put(InjectionId.of(it), it.targets());
                         }
                     });
             course.on(PartitionPlaced.class).then((_, it) -> places.put(it.partition(), it.node()));
@@ -218,7 +218,7 @@ public record QuorumLoss() implements Diagnosis {
             course.readUntil(end);
             for (var entry : trace.only(FaultHealed.class, NodeReplaced.class)) {
                 if (entry.what() instanceof FaultHealed healed) {
-                    crashes.remove(Strike.of(healed));
+                    crashes.remove(InjectionId.of(healed));
                 } else if (entry.index() >= end) {
                     gone.remove(((NodeReplaced) entry.what()).node());
                 }

@@ -22,7 +22,7 @@ import io.faultline.report.course.Course;
 import io.faultline.report.diagnosis.Finding.Certainty;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Concern;
-import io.faultline.report.verdict.Harm;
+import io.faultline.report.verdict.Severity;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -54,8 +54,8 @@ public record QuorumMisperception() implements Diagnosis {
     }
 
     @Override
-    public Harm harm(String subtype) {
-        return Harm.RISK;
+    public Severity harm(String subtype) {
+        return Severity.RISK;
     }
 
     @Override

@@ -60,7 +60,7 @@ public record RecoveryLivelock() implements Diagnosis {
     }
 
     @Override
-    public Sought searched(History history) {
+    public DiagnosisScope searched(History history) {
         return history.searchedStretches();
     }
 

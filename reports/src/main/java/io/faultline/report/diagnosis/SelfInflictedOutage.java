@@ -17,7 +17,7 @@ import io.faultline.model.observation.Observed.QuorumBack;
 import io.faultline.model.observation.Observed.QuorumGone;
 import io.faultline.report.course.Course;
 import io.faultline.report.text.Quantity;
-import io.faultline.report.verdict.OfTruth;
+import io.faultline.report.verdict.GroundTruthBased;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,7 +40,7 @@ import java.util.Optional;
             + " declared failed, saw no quorum or lost its lease, although its shards and a"
             + " majority are actually up. The member is then unavailable for longer than"
             + " `expect.slo`, and for longer than it had been unavailable within the preceding B")
-public record SelfInflictedOutage() implements Diagnosis, OfTruth {
+public record SelfInflictedOutage() implements Diagnosis, GroundTruthBased {
 
     /// The evidence: the period in which the member had stopped itself.
     ///

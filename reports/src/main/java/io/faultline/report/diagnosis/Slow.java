@@ -4,10 +4,10 @@ import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.Definition;
 import io.faultline.model.cluster.PartitionId;
-import io.faultline.report.course.Health;
+import io.faultline.report.course.ShardHealthTracker;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Concern;
-import io.faultline.report.verdict.Harm;
+import io.faultline.report.verdict.Severity;
 
 import java.util.Collection;
 import java.util.List;
@@ -30,12 +30,12 @@ public record Slow() implements Diagnosis {
     }
 
     @Override
-    public Harm harm(String subtype) {
-        return Harm.RISK;
+    public Severity harm(String subtype) {
+        return Severity.RISK;
     }
 
     @Override
-    public Sought searched(History history) {
+    public DiagnosisScope searched(History history) {
         return history.searchedAfterFaults();
     }
 
@@ -73,7 +73,7 @@ public record Slow() implements Diagnosis {
     }
 
     private static Optional<SimTime> reachedAt(Trace trace, Collection<PartitionId> ailing) {
-        return Health.since(trace, partition -> !ailing.contains(partition));
+        return ShardHealthTracker.since(trace, partition -> !ailing.contains(partition));
     }
 
     /// Whether the system is only well for the moment: in a livelock, or if a partition that flaps

@@ -11,14 +11,14 @@ import io.faultline.model.observation.Observed.OperationCompleted;
 import io.faultline.report.course.Course;
 import io.faultline.report.diagnosis.Certificate.Fact;
 import io.faultline.report.diagnosis.Finding.Certainty;
-import io.faultline.report.diagnosis.Pretenders.Clash;
+import io.faultline.report.diagnosis.StaleLeaders.Clash;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
-import io.faultline.report.verdict.Harm;
+import io.faultline.report.verdict.GroundTruthBased;
 import io.faultline.report.verdict.Judgement;
-import io.faultline.report.verdict.OfTruth;
+import io.faultline.report.verdict.Severity;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -59,7 +59,7 @@ import java.util.stream.Stream;
             + " new owners also serves clients. With buckets, no clients are needed: two owners"
             + " accept writes to the same bucket, either while the old owner is cut off or for more"
             + " than 1 s")
-public record SplitBrain() implements Diagnosis, OfTruth {
+public record SplitBrain() implements Diagnosis, GroundTruthBased {
 
     static final String LEADERS = "leaders";
     static final String OWNERS = "owners";
@@ -70,8 +70,8 @@ public record SplitBrain() implements Diagnosis, OfTruth {
     }
 
     @Override
-    public Harm harm(String subtype) {
-        return subtype.equals(OWNERS) ? Harm.DATA : Harm.RISK;
+    public Severity harm(String subtype) {
+        return subtype.equals(OWNERS) ? Severity.DATA : Severity.RISK;
     }
 
     @Override
@@ -134,7 +134,7 @@ public record SplitBrain() implements Diagnosis, OfTruth {
 
         @Override
         public boolean verify(Trace trace) {
-            return Pretenders.of(trace, SimTime.ZERO).clashes().stream()
+            return StaleLeaders.of(trace, SimTime.ZERO).clashes().stream()
                     .anyMatch(clash -> clash.one() == act && clash.other() == otherAct);
         }
 
@@ -211,7 +211,7 @@ public record SplitBrain() implements Diagnosis, OfTruth {
                 CheckKind.NEVER.of(label),
                 Concern.COVERAGE,
                 Answer.INCONCLUSIVE,
-                Sought.nowhere("no client was served; add a workload or topology.buckets")
+                DiagnosisScope.nowhere("no client was served; add a workload or topology.buckets")
                         .toString());
     }
 
@@ -221,7 +221,7 @@ public record SplitBrain() implements Diagnosis, OfTruth {
         var circumstances = history.circumstances();
         var findings = new ArrayList<Finding>();
         if (history.has(ElectionObserved.class)) {
-            Pretenders.of(trace, circumstances.end())
+            StaleLeaders.of(trace, circumstances.end())
                     .clashes()
                     .forEach(clash -> findings.add(finding(clash, trace)));
         }
@@ -243,7 +243,7 @@ public record SplitBrain() implements Diagnosis, OfTruth {
             }
         }
         var served = Owners.rivalries(trace, circumstances.end());
-        for (var rivalry : BucketRivals.in(trace, circumstances.end())) {
+        for (var rivalry : DualOwnership.in(trace, circumstances.end())) {
             if (served.stream().noneMatch(seen -> isSame(seen, rivalry, trace))) {
                 findings.add(finding(rivalry));
             }
@@ -274,14 +274,14 @@ public record SplitBrain() implements Diagnosis, OfTruth {
     }
 
     /// Whether clients have shown the same two owners already.
-    private static boolean isSame(Owners.Rivalry seen, BucketRivals.Rivalry rivalry, Trace trace) {
+    private static boolean isSame(Owners.Rivalry seen, DualOwnership.Rivalry rivalry, Trace trace) {
         return seen.heir().isPresent()
                 && seen.partition().equals(rivalry.old())
                 && trace.get(seen.moved()).time().isBefore(rivalry.to())
                 && rivalry.since().time().isBefore(seen.to());
     }
 
-    private Finding finding(BucketRivals.Rivalry rivalry) {
+    private Finding finding(DualOwnership.Rivalry rivalry) {
         var since = rivalry.since();
         return new Finding(
                 name(),

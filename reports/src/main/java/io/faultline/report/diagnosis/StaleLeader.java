@@ -7,11 +7,11 @@ import io.faultline.model.cluster.NodeId;
 import io.faultline.model.observation.ElectionObserved;
 import io.faultline.report.course.Leaders.Lead;
 import io.faultline.report.diagnosis.Finding.Certainty;
-import io.faultline.report.diagnosis.Pretenders.Pretence;
+import io.faultline.report.diagnosis.StaleLeaders.Pretence;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Concern;
-import io.faultline.report.verdict.Harm;
-import io.faultline.report.verdict.OfTruth;
+import io.faultline.report.verdict.GroundTruthBased;
+import io.faultline.report.verdict.Severity;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -37,7 +37,7 @@ import java.util.Optional;
             + " leader election: a member remains leader for longer than `expect.slo` after another"
             + " member was elected or its lease expired. `owner`: a cut-off shard serves clients"
             + " after its entities were reassigned, but no new owner has served clients")
-public record StaleLeader() implements Diagnosis, OfTruth {
+public record StaleLeader() implements Diagnosis, GroundTruthBased {
 
     static final String LEADER = "leader";
     static final String OWNER = "owner";
@@ -48,8 +48,8 @@ public record StaleLeader() implements Diagnosis, OfTruth {
     }
 
     @Override
-    public Harm harm(String subtype) {
-        return Harm.RISK;
+    public Severity harm(String subtype) {
+        return Severity.RISK;
     }
 
     @Override
@@ -95,7 +95,7 @@ public record StaleLeader() implements Diagnosis, OfTruth {
 
         @Override
         public boolean verify(Trace trace) {
-            return Pretenders.of(trace, SimTime.ZERO).pretences().stream()
+            return StaleLeaders.of(trace, SimTime.ZERO).pretences().stream()
                     .anyMatch(pretence ->
                             pretence.lead().equals(new Lead(node, term))
                                     && pretence.since() == since
@@ -136,7 +136,7 @@ public record StaleLeader() implements Diagnosis, OfTruth {
         var circumstances = history.circumstances();
         var findings = new ArrayList<Finding>();
         if (history.has(ElectionObserved.class)) {
-            var pretenders = Pretenders.of(trace, circumstances.end());
+            var pretenders = StaleLeaders.of(trace, circumstances.end());
             for (var pretence : pretenders.pretences()) {
                 int until = pretenders.peace(pretence);
                 var to = until == pretence.until() ? pretence.to() : trace.get(until).time();

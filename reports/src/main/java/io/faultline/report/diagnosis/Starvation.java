@@ -40,7 +40,7 @@ public record Starvation() implements Diagnosis {
     }
 
     @Override
-    public Sought searched(History history) {
+    public DiagnosisScope searched(History history) {
         return history.searchedStretches();
     }
 

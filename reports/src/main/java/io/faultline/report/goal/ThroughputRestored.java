@@ -3,8 +3,8 @@ package io.faultline.report.goal;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.Definition;
-import io.faultline.report.diagnosis.Shortfall;
 import io.faultline.report.diagnosis.Throughput;
+import io.faultline.report.diagnosis.ThroughputShortfall;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Judgement;
@@ -16,7 +16,8 @@ import java.util.Optional;
 /// As many operations are completed in a second as before the first fault, but for a tenth and for
 /// chance: a second is low if [Throughput] calls it so. One low second alone is taken for chance.
 /// Two or more in a row are a dip. Random arrivals make dips too, so after the faults a dip counts
-/// only if it is a significant [Shortfall], or if all the time since the last one that counted is.
+/// only if it is a significant [ThroughputShortfall], or if all the time since the last one that
+/// counted is.
 @Definition(
         "throughput is back at its baseline in every second: at least 90 % of the mean, or at most"
             + " three standard deviations below it. A single low second counts as noise, as do"
@@ -75,7 +76,7 @@ public record ThroughputRestored() implements Goal {
                             .formatted(Quantity.share(shortfall.fractionFrom(late)), due));
         }
         return dips(throughput, aftermath).stream()
-                .filter(dip -> !dip.counts && dip.evidence > Shortfall.DOUBTFUL)
+                .filter(dip -> !dip.counts && dip.evidence > ThroughputShortfall.DOUBTFUL)
                 .filter(dip -> throughput.begin(dip.to).isAfter(due))
                 .findFirst()
                 .map(dip ->
@@ -91,8 +92,8 @@ public record ThroughputRestored() implements Goal {
         return new Judgement(judgement.check(), judgement.concern(), answer, finding);
     }
 
-    private static Shortfall shortfall(Throughput throughput, Aftermath aftermath) {
-        return new Shortfall(
+    private static ThroughputShortfall shortfall(Throughput throughput, Aftermath aftermath) {
+        return new ThroughputShortfall(
                 throughput, aftermath.offered(), aftermath.core().total(), aftermath.end());
     }
 
@@ -110,7 +111,8 @@ public record ThroughputRestored() implements Goal {
             if (to > from && (to - from > 1 || throughput.isLow(from - 1))) {
                 double evidence = shortfall.evidence(Math.min(since, from), throughput.windows());
                 boolean counts =
-                        evidence > Shortfall.SIGNIFICANT || shortfall.isSignificant(from, to);
+                        evidence > ThroughputShortfall.SIGNIFICANT
+                                || shortfall.isSignificant(from, to);
                 if (!counts && from < healed) {
                     dips.add(new Dip(from, Math.min(to, healed), true, evidence));
                 }

@@ -108,7 +108,7 @@ public final class Html {
         html.raw(head.markup());
         html.element("title", title);
         html.raw("<style>" + style + "</style>\n</head>\n<body>\n");
-        var paint = Paint.of(style);
+        var paint = SvgStyleInliner.of(style);
         html.raw(paint.on(resource("patterns.svg")));
         html.raw("<main>\n");
         var content = part();

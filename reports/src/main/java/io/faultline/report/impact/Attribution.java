@@ -11,7 +11,7 @@ import io.faultline.model.observation.Observed.PhaseEntered;
 import io.faultline.model.observation.Observed.Traffic;
 import io.faultline.report.course.Aside;
 import io.faultline.report.course.Course;
-import io.faultline.report.course.Strike;
+import io.faultline.report.course.InjectionId;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ final class Attribution {
     private final Course course;
     private final long aftermath;
     private final SortedMap<Integer, List<Injection>> byFault = new TreeMap<>();
-    private final Map<Strike, Injection> byStrike = new HashMap<>(); // never iterated
+    private final Map<InjectionId, Injection> byStrike = new HashMap<>(); // never iterated
     private final Set<Injection> inForce = new LinkedHashSet<>();
     private final SortedMap<Integer, Injection> lastEffective = new TreeMap<>();
     // By entry index, so that the causal chain of a flapping node is walked only once.
@@ -50,7 +50,7 @@ final class Attribution {
         course.on(FaultInjected.class).then(this::injected);
         course.on(FaultTookEffect.class)
                 .then((at, it) ->
-                        of(Strike.of(it))
+                        of(InjectionId.of(it))
                                 .ifPresent(injection -> {
                                     injection.tookEffect = true;
                                     injection.lastActive = at.time().nanos();
@@ -58,7 +58,7 @@ final class Attribution {
                                 }));
         course.on(FaultHealed.class)
                 .then((at, it) ->
-                        of(Strike.of(it))
+                        of(InjectionId.of(it))
                                 .ifPresent(injection -> {
                                     injection.ended = at.time().nanos();
                                     injection.lastActive = injection.ended;
@@ -70,11 +70,11 @@ final class Attribution {
         var injection =
                 new Injection(fault.fault(), fault.kind(), at.time().nanos(), fault.targets());
         byFault.computeIfAbsent(fault.fault(), _ -> new ArrayList<>()).add(injection);
-        byStrike.put(Strike.of(fault), injection);
+        byStrike.put(InjectionId.of(fault), injection);
         inForce.add(injection);
     }
 
-    Optional<Injection> of(Strike strike) {
+    Optional<Injection> of(InjectionId strike) {
         return Optional.ofNullable(byStrike.get(strike));
     }
 
@@ -96,10 +96,10 @@ final class Attribution {
         while (!causes.containsKey(at.index())) {
             switch (Aside.open(at.what())) {
                 case FaultInjected fault -> {
-                    return of(Strike.of(fault));
+                    return of(InjectionId.of(fault));
                 }
                 case FaultHealed fault -> {
-                    return of(Strike.of(fault));
+                    return of(InjectionId.of(fault));
                 }
                 case PhaseEntered _, ActionTaken _, SelfStopped _, Traffic _ -> {
                     return Optional.empty();

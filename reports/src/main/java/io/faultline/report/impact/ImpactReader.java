@@ -18,7 +18,7 @@ public final class ImpactReader {
     private final Attribution attribution;
     private final Outages outages;
     private final ShardStates states;
-    private final Requests requests;
+    private final RequestImpactTracker requests;
     private final Detections detections;
     private boolean isFinished;
     private Optional<Duration> leaderless = Optional.empty();
@@ -41,9 +41,9 @@ public final class ImpactReader {
         attribution = new Attribution(course, aftermath);
         outages = new Outages(slo);
         states = new ShardStates(course, attribution, outages);
-        requests = new Requests(course, states, attribution, outages, slo);
+        requests = new RequestImpactTracker(course, states, attribution, outages, slo);
         detections = new Detections(course, states, attribution);
-        new Losses(states, attribution).follow(course);
+        new DataLossTracker(states, attribution).follow(course);
     }
 
     private void finish() {

@@ -27,7 +27,7 @@ import io.faultline.model.observation.Observed.PhaseEntered;
 import io.faultline.model.observation.Observed.Resumed;
 import io.faultline.report.course.Buckets;
 import io.faultline.report.course.Course;
-import io.faultline.report.course.Strike;
+import io.faultline.report.course.InjectionId;
 
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -91,7 +91,7 @@ final class ShardStates {
         course.on(FaultHealed.class)
                 .then((at, it) ->
                         attribution
-                                .of(Strike.of(it))
+                                .of(InjectionId.of(it))
                                 .filter(fault -> fault.shardsDown > 0)
                                 .ifPresent(_ -> changeAll(at)));
         course.on(SelfStopped.class)

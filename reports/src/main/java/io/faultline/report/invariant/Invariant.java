@@ -8,8 +8,8 @@ import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
-import io.faultline.report.verdict.Harm;
 import io.faultline.report.verdict.Judgement;
+import io.faultline.report.verdict.Severity;
 
 import java.util.List;
 import java.util.Optional;
@@ -31,8 +31,8 @@ public sealed interface Invariant permits Invariants, OwnInvariant {
     String description();
 
     /// What a breach does to those who use the system; nothing if it is a law.
-    default Optional<Harm> harm() {
-        return Optional.of(Harm.RISK);
+    default Optional<Severity> harm() {
+        return Optional.of(Severity.RISK);
     }
 
     /// Whether it is a law.
@@ -69,11 +69,11 @@ public sealed interface Invariant permits Invariants, OwnInvariant {
 
     /// Checks a run, and says so in one sentence.
     default Judgement judge(Trace trace, Rules rules) {
-        return judge(Mandates.check(trace, rules, List.of(this)));
+        return judge(TermInvariants.check(trace, rules, List.of(this)));
     }
 
     /// As [#judge(Trace, Rules)], for a run that was read once for several.
-    default Judgement judge(Mandates mandates) {
+    default Judgement judge(TermInvariants mandates) {
         var trace = mandates.trace();
         var violations = mandates.violations(this);
         if (violations.isEmpty()) {
@@ -103,7 +103,7 @@ public sealed interface Invariant permits Invariants, OwnInvariant {
                         : " (the first of " + Quantity.count(violations.size()) + " anomalies)");
     }
 
-    private Judgement withAnomaly(Judgement judgement, Mandates mandates) {
+    private Judgement withAnomaly(Judgement judgement, TermInvariants mandates) {
         return mandates.breaches(this).anomaly().map(judgement::showing).orElse(judgement);
     }
 
@@ -118,7 +118,7 @@ public sealed interface Invariant permits Invariants, OwnInvariant {
     }
 
     /// Judges a run that is there to show the breach of a promise, and shows nothing without it.
-    default Judgement judgeBroken(Mandates mandates) {
+    default Judgement judgeBroken(TermInvariants mandates) {
         var violations = mandates.violations(this);
         var judgement =
                 new Judgement(
@@ -133,7 +133,7 @@ public sealed interface Invariant permits Invariants, OwnInvariant {
     }
 
     /// Judges a run in which the breach of a promise is neither wanted nor held against it.
-    default Judgement judgeTolerated(Mandates mandates) {
+    default Judgement judgeTolerated(TermInvariants mandates) {
         var violations = mandates.violations(this);
         return new Judgement(
                 CheckKind.TOLERATES.of(key()),
@@ -162,7 +162,7 @@ public sealed interface Invariant permits Invariants, OwnInvariant {
     /// Checks a run for all that every run is judged by, in the order of [#all].
     static List<Judgement> judgeAll(Trace whole, Rules rules) {
         var implied = all().stream().filter(Invariant::isImplied).toList();
-        var mandates = Mandates.check(Authority.inCharge(whole), rules, implied);
+        var mandates = TermInvariants.check(Authority.inCharge(whole), rules, implied);
         return implied.stream().map(invariant -> invariant.judge(mandates)).toList();
     }
 }

@@ -1,8 +1,8 @@
 package io.faultline.report.invariant;
 
-import static io.faultline.report.invariant.Guard.clients;
-import static io.faultline.report.invariant.Guard.law;
-import static io.faultline.report.invariant.Guard.promise;
+import static io.faultline.report.invariant.InvariantDefinition.clients;
+import static io.faultline.report.invariant.InvariantDefinition.law;
+import static io.faultline.report.invariant.InvariantDefinition.promise;
 
 import io.faultline.kernel.Observation;
 import io.faultline.kernel.SimTime;
@@ -20,7 +20,7 @@ import io.faultline.model.observation.RequestObserved;
 import io.faultline.model.observation.ViewObserved;
 import io.faultline.report.course.Course;
 import io.faultline.report.invariant.history.HistoryCheck;
-import io.faultline.report.verdict.Harm;
+import io.faultline.report.verdict.Severity;
 
 import java.util.Optional;
 
@@ -36,26 +36,26 @@ public enum Invariants implements Invariant {
             law(EpochsMonotone::new)),
     LEGAL_STATUS_TRANSITIONS(
             "healthy → suspected → failed → healthy, or suspected → healthy",
-            law(StatusWatch::legalStatusTransitions)),
+            law(ShardStatusInvariants::legalStatusTransitions)),
     FAILED_LEAVES_BY_RECOVERY(
             "a failed shard becomes healthy only when a recovery completes or an operator"
                     + " intervenes; a heartbeat is enough only with `healing: by-heartbeat`",
-            law(StatusWatch::failedLeavesByRecovery)),
+            law(ShardStatusInvariants::failedLeavesByRecovery)),
     ONE_RECOVERY_AT_A_TIME(
             "a shard has at most one recovery at a time, which is admitted once and gets one"
                     + " permit",
-            law(PermitWatch::oneRecoveryAtATime)),
+            law(PermitInvariants::oneRecoveryAtATime)),
     MAX_CONCURRENT_RECOVERIES(
             "no more recoveries hold permits than the protocol allows",
-            law(PermitWatch::maxConcurrentRecoveries)),
+            law(PermitInvariants::maxConcurrentRecoveries)),
     RESERVATIONS_ACCOUNTED(
             "every recovery in progress either holds a permit or waits for one; an admitted"
                     + " recovery either gets a permit and releases it, or gives up",
-            law(PermitWatch::reservationsAccounted)),
+            law(PermitInvariants::reservationsAccounted)),
     NO_LOCK_WITHOUT_QUORUM(
             "no recovery is admitted while the shards considered active do not form a quorum; a"
                     + " recovery admitted earlier may still get its permit",
-            law(PermitWatch::noLockWithoutQuorum)),
+            law(PermitInvariants::noLockWithoutQuorum)),
     QUORUM_JUDGED_RIGHT(
             "active shards are counted correctly, and the quorum state (1, 2 or 3) and each loss or"
                     + " restoration of the quorum match the counts",
@@ -63,25 +63,25 @@ public enum Invariants implements Invariant {
     PHASES_IN_ORDER(
             "recovery phases run in order: detecting, redistributing, rebalancing, validating,"
                 + " complete. An attempt can fail in any phase, but succeeds only after validating",
-            law(AttemptWatch::phasesInOrder)),
+            law(RecoveryAttemptInvariants::phasesInOrder)),
     COMPLETE_MEANS_HEALTHY(
             "when a recovery completes, its shard is considered healthy and the shard's node is up",
-            law(StatusWatch::completeMeansHealthy)),
+            law(ShardStatusInvariants::completeMeansHealthy)),
     ATTEMPTS_BOUNDED(
             "a recovery makes no more attempts than the protocol allows, except to replace a final"
                     + " attempt that an operator aborted",
-            law(AttemptWatch::attemptsBounded)),
+            law(RecoveryAttemptInvariants::attemptsBounded)),
     FAILED_ATTEMPTS_FOLLOWED_UP(
             "a failed attempt is immediately followed by a scheduled retry or, if it was the last"
                     + " one allowed, by escalation to an operator",
-            law(AttemptWatch::failedAttemptsFollowedUp)),
+            law(RecoveryAttemptInvariants::failedAttemptsFollowedUp)),
     QUEUE_WITHOUT_DUPLICATES(
             "no shard appears twice in the queue of deferred recoveries",
-            law(QueueWatch::queueWithoutDuplicates)),
+            law(RecoveryQueueInvariants::queueWithoutDuplicates)),
     QUEUE_CONSERVED(
             "a queued shard stays queued until the queue is drained or the shard becomes healthy;"
                     + " the recovery of every drained shard is started",
-            law(QueueWatch::queueConserved)),
+            law(RecoveryQueueInvariants::queueConserved)),
     PAUSES_RESUMED(
             "every pause ends exactly once, when the last recovery ends, reports its duration"
                     + " correctly, and does not overlap the next pause",
@@ -110,73 +110,81 @@ public enum Invariants implements Invariant {
     ONE_VOTE_A_TERM(
             "a member votes for at most one candidate per term, unless its disk is lost in between"
                     + " or the vote did not have to be persisted",
-            law(LeaderWatch::oneVoteATerm).of(ElectionObserved.class).ofTruth()),
+            law(LeadershipInvariants::oneVoteATerm).of(ElectionObserved.class).ofTruth()),
     ONE_OWNER_AN_EPOCH(
             "a bucket has only one owner in each epoch, unless a wiped shard takes it again in an"
                     + " epoch that it has forgotten",
-            law(OwnerWatch::oneOwnerAnEpoch).of(BucketObserved.class)),
+            law(OwnershipInvariants::oneOwnerAnEpoch).of(BucketObserved.class)),
     NO_FALSE_FAILURE(
             "no shard that is actually up is declared failed; broken by detector timeouts shorter"
                     + " than the network's delays",
-            promise(Harm.RISK, StatusWatch::noFalseFailure)),
+            promise(Severity.RISK, ShardStatusInvariants::noFalseFailure)),
     NO_UNNECESSARY_FAILURE(
             "no shard is declared failed if it comes back on its own before a recovery helps (as"
                 + " defined for `unnecessary.failures`); broken by detector timeouts shorter than a"
                 + " stall",
-            promise(Harm.RISK, StatusWatch::noUnnecessaryFailure).ifNamed()),
+            promise(Severity.RISK, ShardStatusInvariants::noUnnecessaryFailure).ifNamed()),
     NO_PREMATURE_ESCALATION(
             "no shard is escalated for lack of a quorum while a quorum is actually up; broken by"
                     + " counting suspected shards as lost",
-            promise(Harm.SERVICE, StatusWatch::noPrematureEscalation)),
+            promise(Severity.SERVICE, ShardStatusInvariants::noPrematureEscalation)),
     QUORUM_IN_TRUTH(
             "recoveries start only while a quorum is actually up; broken by failures that are not"
                     + " yet detected, and by recoveries admitted long before they get a permit",
-            promise(Harm.RISK, PermitWatch::quorumInTruth)),
+            promise(Severity.RISK, PermitInvariants::quorumInTruth)),
     REDISTRIBUTION_AT_REST(
             "entities are redistributed only when no operation is in flight; broken by"
                     + " `onPauseTimeout: proceed`",
-            promise(Harm.RISK, AttemptWatch::redistributionAtRest)),
+            promise(Severity.RISK, RecoveryAttemptInvariants::redistributionAtRest)),
     LIVE_OWNERS(
             "entities are assigned only to shards that are actually up; broken by undetected"
                     + " failures of surviving shards",
-            promise(Harm.SERVICE, OwnerWatch::liveOwners)),
+            promise(Severity.SERVICE, OwnershipInvariants::liveOwners)),
     BOUNDED_QUEUE(
             "at most five recoveries are deferred at a time; broken by failures that occur faster"
                     + " than recoveries finish",
-            promise(Harm.RISK, QueueWatch::boundedQueue)),
+            promise(Severity.RISK, RecoveryQueueInvariants::boundedQueue)),
     NO_SPLIT_BRAIN(
             "no two handlers on different sides of a network split both act as the quorum; broken"
                 + " by counting only the shards in view, and by quorums smaller than a majority",
-            promise(Harm.RISK, LeaderWatch::noSplitBrain).of(HandlerPlaced.class).ofTruth()),
+            promise(Severity.RISK, LeadershipInvariants::noSplitBrain)
+                    .of(HandlerPlaced.class)
+                    .ofTruth()),
     ONE_LEADER_A_TERM(
             "no two members are elected in the same term; broken by members that forget their votes"
                     + " or lose them with their disks",
-            promise(Harm.RISK, LeaderWatch::oneLeaderATerm).of(ElectionObserved.class).ofTruth()),
+            promise(Severity.RISK, LeadershipInvariants::oneLeaderATerm)
+                    .of(ElectionObserved.class)
+                    .ofTruth()),
     NO_COMMIT_FORGOTTEN(
             "data that a majority of the members has stored remains on a majority; broken by"
                     + " simultaneous power failures of members that acknowledge data before it is"
                     + " durable",
-            promise(Harm.DATA, LeaderWatch::noCommitForgotten).of(EntryCommitted.class).ofTruth()),
+            promise(Severity.DATA, LeadershipInvariants::noCommitForgotten)
+                    .of(EntryCommitted.class)
+                    .ofTruth()),
     ONE_VIEW_A_NUMBER(
             "no two members install different views with the same number; broken by votes on a view"
                     + " that reach only some members in time",
-            promise(Harm.RISK, LeaderWatch::oneViewANumber).of(ViewObserved.class).ofTruth()),
+            promise(Severity.RISK, LeadershipInvariants::oneViewANumber)
+                    .of(ViewObserved.class)
+                    .ofTruth()),
     NO_BUCKET_LOST(
             "at least one copy of every bucket survives; broken by losing all machines that hold"
                     + " its copies at the same time",
-            promise(Harm.DATA, OwnerWatch::noBucketLost).of(BucketObserved.class)),
+            promise(Severity.DATA, OwnershipInvariants::noBucketLost).of(BucketObserved.class)),
     NO_WRITE_LOST(
             "the new owner of a bucket has all writes to the bucket; broken by lagging replicas",
-            promise(Harm.DATA, OwnerWatch::noWriteLost).of(BucketObserved.class)),
+            promise(Severity.DATA, OwnershipInvariants::noWriteLost).of(BucketObserved.class)),
     NO_STALE_SERVING(
             "only the newest owner of a bucket serves it; broken by old owners that are cut off or"
                     + " wrongly declared failed, and learn of the change late or never",
-            promise(Harm.DATA, OwnerWatch::noStaleServing).of(BucketObserved.class)),
+            promise(Severity.DATA, OwnershipInvariants::noStaleServing).of(BucketObserved.class)),
     NO_STALE_READ(
             "a read of a key never returns a version older than the last write acknowledged before"
                 + " the read; broken by write and read consistency levels whose sum does not exceed"
                 + " the number of replicas",
-            promise(Harm.DATA, OwnerWatch::noStaleRead).of(ReplicaObserved.class)),
+            promise(Severity.DATA, OwnershipInvariants::noStaleRead).of(ReplicaObserved.class)),
     NO_ACKNOWLEDGED_WRITE_LOST(
             "a set or queue keeps every item that it acknowledged, and stores no item more often"
                     + " than it was written. Checked only if the scenario names it; inconclusive if"
@@ -226,21 +234,26 @@ public enum Invariants implements Invariant {
     ONE_OUTCOME_A_MIGRATION(
             "all shards that take part in a migration reach the same outcome; broken by owners that"
                     + " treat silence as an abort or lose their log",
-            promise(Harm.DATA, OwnerWatch::oneOutcomeAMigration).of(MigrationObserved.class)),
+            promise(Severity.DATA, OwnershipInvariants::oneOutcomeAMigration)
+                    .of(MigrationObserved.class)),
     ONE_MAJORITY_RULES(
             "no two peers exclude each other while each considers itself part of the majority;"
                     + " broken by counting exactly half as a majority",
-            promise(Harm.RISK, LeaderWatch::oneMajorityRules).of(PeerObserved.class).ofTruth()),
+            promise(Severity.RISK, LeadershipInvariants::oneMajorityRules)
+                    .of(PeerObserved.class)
+                    .ofTruth()),
     NO_OPERATION_DISCARDED(
             "no peer discards an operation from its log; broken by network splits during which logs"
                     + " diverge",
-            promise(Harm.DATA, LeaderWatch::noOperationDiscarded).of(PeerObserved.class).ofTruth());
+            promise(Severity.DATA, LeadershipInvariants::noOperationDiscarded)
+                    .of(PeerObserved.class)
+                    .ofTruth());
 
     private final String key = Kind.name(this);
     private final String description;
-    private final Guard guard;
+    private final InvariantDefinition guard;
 
-    Invariants(String description, Guard guard) {
+    Invariants(String description, InvariantDefinition guard) {
         this.description = description;
         this.guard = guard;
     }
@@ -256,7 +269,7 @@ public enum Invariants implements Invariant {
     }
 
     @Override
-    public Optional<Harm> harm() {
+    public Optional<Severity> harm() {
         return guard.harm();
     }
 

@@ -1,7 +1,7 @@
 package io.faultline.report.invariant;
 
-import io.faultline.model.Changed;
 import io.faultline.model.Protocol;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.detector.Healing;
 import io.faultline.model.quorum.Census;
 import io.faultline.model.quorum.Quorum;
@@ -81,7 +81,7 @@ public record Rules(
 
     /// The same where clients have given up after some time.
     public Rules withPatience(Duration patience) {
-        return Changed.in(this, "patience", Optional.of(patience));
+        return RecordCopier.in(this, "patience", Optional.of(patience));
     }
 
     /// How many attempts a recovery may make in all.

@@ -1,11 +1,11 @@
 package io.faultline.report.metric;
 
-import static io.faultline.report.metric.Each.each;
-import static io.faultline.report.metric.Measure.count;
-import static io.faultline.report.metric.Measure.latency;
-import static io.faultline.report.metric.Measure.peak;
-import static io.faultline.report.metric.Measure.rate;
-import static io.faultline.report.metric.Measure.share;
+import static io.faultline.report.metric.EventMetricBuilder.each;
+import static io.faultline.report.metric.MetricDefinition.count;
+import static io.faultline.report.metric.MetricDefinition.latency;
+import static io.faultline.report.metric.MetricDefinition.peak;
+import static io.faultline.report.metric.MetricDefinition.rate;
+import static io.faultline.report.metric.MetricDefinition.share;
 import static io.faultline.report.metric.Tag.ABORT;
 import static io.faultline.report.metric.Tag.BRAKE;
 import static io.faultline.report.metric.Tag.BY;
@@ -107,7 +107,7 @@ public enum Metrics implements Metric {
     SUSPICION_LATENCY(
             "time from the actual start of a fault to SUSPECTED; excludes false suspicions, which"
                     + " false.suspicions counts",
-            latency(Tag.and(OF_FAULT, SUSPICION, BY), Detection::suspicion)),
+            latency(Tag.and(OF_FAULT, SUSPICION, BY), DetectionMetrics::suspicion)),
     PERMANENT_SUSPICION_LATENCY(
             "time from the actual start of a fault to the last SUSPECTED before the shard is up"
                     + " again or restored (0 if it was already suspected); excludes suspicions"
@@ -116,25 +116,25 @@ public enum Metrics implements Metric {
     CONFIRMATION_LATENCY(
             "time from SUSPECTED to FAILED, including false positives; excludes withdrawn"
                     + " suspicions",
-            latency(Tag.and(OF_FAULT, FAILURE, BY), Detection::confirmation).undrawn()),
+            latency(Tag.and(OF_FAULT, FAILURE, BY), DetectionMetrics::confirmation).undrawn()),
     DETECTION_LATENCY(
             "time from the actual start of a fault to FAILED; excludes false positives, which"
                     + " false.failures counts",
-            latency(Tag.and(OF_FAULT, FAILURE, BY), Detection::failure)),
+            latency(Tag.and(OF_FAULT, FAILURE, BY), DetectionMetrics::failure)),
     MISTAKE_DURATION(
             "time from a false suspicion until the shard is considered healthy again or actually"
                     + " goes down; excludes false suspicions still open at the end of the run",
-            latency(Tag.and(OF_PARTITION, SUSPICION, BY), Detection::mistakes)),
+            latency(Tag.and(OF_PARTITION, SUSPICION, BY), DetectionMetrics::mistakes)),
     MISTAKE_RECURRENCE(
             "time between the starts of consecutive false suspicions of the same shard; excludes"
                     + " the time before the first and after the last",
-            latency(Tag.and(OF_PARTITION, SUSPICION, BY), Detection::recurrence).undrawn()),
+            latency(Tag.and(OF_PARTITION, SUSPICION, BY), DetectionMetrics::recurrence).undrawn()),
     RECOVERY_LATENCY(
             "time from FAILED to HEALTHY, through a recovery or an operator, including all waits,"
                 + " pauses and failed attempts; excludes shards still failed at the end of the run."
                 + " It includes any wait for the fault to end, so it is not the time until service"
                 + " is restored",
-            latency(Tag.and(OF_FAULT, PHASE, HEALING, BY), Recovering::latency)),
+            latency(Tag.and(OF_FAULT, PHASE, HEALING, BY), RecoveryMetrics::latency)),
     LOCK_WAIT(
             "time from the admission of a recovery until it acquires a permit; excludes recoveries"
                     + " that give up waiting",
@@ -165,7 +165,7 @@ public enum Metrics implements Metric {
             each(RoundCompleted.class, RoundCompleted::last).span(RoundCompleted::took)),
     MESSAGE_DELAY(
             "time from sending a message until it arrives; excludes lost messages",
-            latency(OF_MESSAGE, Messages::delays)),
+            latency(OF_MESSAGE, MessageMetrics::delays)),
     OPERATION_LATENCY(
             "time from an operation's arrival at its shard until it completes, including queueing;"
                     + " excludes rejected and lost operations",
@@ -174,17 +174,18 @@ public enum Metrics implements Metric {
     UNHEALTHY_DURATION(
             "time from a monitor poll that finds a problem to the next poll that finds none;"
                     + " excludes problems that last until the end of the run",
-            latency(Tag.and(OF_RUN, LEVEL), Downtimes::unhealthy).of(HealthSampled.class)),
+            latency(Tag.and(OF_RUN, LEVEL), DowntimeMetrics::unhealthy).of(HealthSampled.class)),
     DUAL_PRIMARY(
             "time during which two handlers that cannot reach each other both have a quorum and"
                 + " each has given up on a shard that the other has not, up to the end of the run;"
                 + " excludes handlers on nodes that are down",
-            latency(Tag.and(OF_RUN, HANDLERS), HandlerViews::dualPrimary).of(HandlerPlaced.class)),
+            latency(Tag.and(OF_RUN, HANDLERS), SplitBrainMetrics::dualPrimary)
+                    .of(HandlerPlaced.class)),
     LEADERLESS_DURATION(
             "time from the start of the run, or from when the leader actually goes down or loses"
                     + " its majority, until a majority follows a live leader or the run ends; not"
                     + " measured in runs without elections",
-            latency(OF_RUN, Leading::leaderless).of(ElectionObserved.class)),
+            latency(OF_RUN, LeadershipMetrics::leaderless).of(ElectionObserved.class)),
     HANDOVER_DURATION(
             "time from a member's election until it has the state it needs to act as leader;"
                     + " excludes leaders that step down first",
@@ -192,11 +193,11 @@ public enum Metrics implements Metric {
     VIEW_DURATION(
             "time from the first installation of a membership view, or the start of the run, to the"
                     + " first installation of the next view; excludes the last view",
-            latency(OF_RUN, Leading::views).of(ViewObserved.class).undrawn()),
+            latency(OF_RUN, LeadershipMetrics::views).of(ViewObserved.class).undrawn()),
     ABSENCE_DURATION(
             "time from when a member starts rejecting all operations, pauses itself or exits until"
                     + " it returns or the run ends",
-            latency(Tag.and(OF_RUN, NODE), Downtimes::absence).of(MemberObserved.class)),
+            latency(Tag.and(OF_RUN, NODE), DowntimeMetrics::absence).of(MemberObserved.class)),
     REQUEST_LATENCY(
             "time from when a client is ready to send a request until it receives the response,"
                     + " including all retries; excludes failed requests",
@@ -204,26 +205,27 @@ public enum Metrics implements Metric {
     BREAKER_DURATION(
             "time from when a client circuit breaker opens until it closes or the run ends,"
                     + " including trial requests in between",
-            latency(OF_PARTITION, ClientRequests::breakers).of(RequestObserved.class).undrawn()),
+            latency(OF_PARTITION, RequestMetrics::breakers).of(RequestObserved.class).undrawn()),
     ORPHANED_TIME(
             "time from when a bucket's owner becomes unavailable until an available shard serves"
                 + " the bucket under the latest assignment, or the run ends; excludes zero-length"
                 + " gaps",
-            latency(OF_RUN, Ownership::orphaned).of(BucketObserved.class)),
+            latency(OF_RUN, OwnershipMetrics::orphaned).of(BucketObserved.class)),
     STALE_TIME(
             "time from when a shard takes over a bucket that another still serves until the old"
                     + " owner stops serving it or the run ends; excludes owners that are down or"
                     + " paused",
-            latency(OF_RUN, Ownership::stale).of(BucketObserved.class)),
+            latency(OF_RUN, OwnershipMetrics::stale).of(BucketObserved.class)),
     UNDER_REPLICATED_TIME(
             "time from when a controller gives up on a replica of a bucket until the bucket has its"
                     + " initial number of replicas again or the run ends",
-            latency(Tag.and(OF_RUN, BY), Ownership::underReplicated).of(BucketObserved.class)),
+            latency(Tag.and(OF_RUN, BY), OwnershipMetrics::underReplicated)
+                    .of(BucketObserved.class)),
     WRITES_LOST(
             "time from the last write that a bucket's new owner has to the last write before the"
                 + " takeover, assuming that clients write continuously; excludes owners that have"
                 + " every write",
-            latency(OF_RUN, Ownership::writesLost).of(BucketObserved.class).undrawn()),
+            latency(OF_RUN, OwnershipMetrics::writesLost).of(BucketObserved.class).undrawn()),
     STATE_LOST(
             "recovery point: time from the capture of the checkpoint that a shard restores, or from"
                 + " its previous restore of that checkpoint, to the crash; excludes shards whose"
@@ -251,7 +253,7 @@ public enum Metrics implements Metric {
     IN_DOUBT_TIME(
             "time from when a shard promises to take part in a migration until it learns the"
                     + " outcome or the run ends",
-            latency(OF_PARTITION, Ownership::inDoubt).of(MigrationObserved.class)),
+            latency(OF_PARTITION, OwnershipMetrics::inDoubt).of(MigrationObserved.class)),
     WRITE_LATENCY(
             "time from when a client writes a key until enough replicas have acknowledged the"
                     + " write; excludes failed writes",
@@ -281,16 +283,16 @@ public enum Metrics implements Metric {
                     .span(IncidentSolved::took)),
     JOB_DOWNTIME(
             "time from when no shard is running a job until one runs it again or the run ends",
-            latency(OF_RUN, Downtimes::jobs).of(JobObserved.class).undrawn()),
+            latency(OF_RUN, DowntimeMetrics::jobs).of(JobObserved.class).undrawn()),
     SEPARATION_DURATION(
             "time from when a peer continues without other peers, as part of the majority, until it"
                 + " has heard from all of them or the run ends; excludes peers that wait for the"
                 + " others, which incident.duration covers",
-            latency(Tag.and(OF_RUN, NODE), AmongPeers::separations).of(PeerObserved.class)),
+            latency(Tag.and(OF_RUN, NODE), PeerMetrics::separations).of(PeerObserved.class)),
     RIVAL_MAJORITIES(
             "time from when two peers continue without each other, each as part of a majority,"
                     + " until no such pair remains or the run ends",
-            latency(OF_RUN, AmongPeers::rivals).of(PeerObserved.class)),
+            latency(OF_RUN, PeerMetrics::rivals).of(PeerObserved.class)),
     CATCH_UP_DURATION(
             "time from when a peer notices that other peers may have a different log until it has"
                     + " their log; excludes peers that already have it",
@@ -302,11 +304,11 @@ public enum Metrics implements Metric {
     COMMIT_GAP(
             "time from one log commit, under any leader, until the next commit or the end of the"
                     + " run",
-            latency(OF_RUN, Leading::commitGaps).of(ElectionObserved.class).undrawn()),
+            latency(OF_RUN, LeadershipMetrics::commitGaps).of(ElectionObserved.class).undrawn()),
     PREDICTION_LEAD(
             "time from when a node starts moving off a machine that is predicted to fail until the"
                     + " machine fails; excludes moves that are not followed by a failure",
-            latency(Tag.and(OF_RUN, NODE), Prophecies::lead)
+            latency(Tag.and(OF_RUN, NODE), PredictionStatistics::lead)
                     .of(PredictionObserved.class)
                     .undrawn()),
     FAILURES(
@@ -319,7 +321,7 @@ public enum Metrics implements Metric {
     ATTEMPTS(
             "recovery attempts; an attempt that fails before its first phase is counted when it"
                     + " ends",
-            count(Tag.and(OF_FAULT, BY), Recovering::attempts)),
+            count(Tag.and(OF_FAULT, BY), RecoveryMetrics::attempts)),
     SUCCESSES(
             "recovery attempts that succeeded",
             each(AttemptFinished.class, AttemptFinished::partition)
@@ -350,14 +352,14 @@ public enum Metrics implements Metric {
                     .by(FAULT, BY)),
     FALSE_SUSPICIONS(
             "times a shard was suspected although it was up and had no scripted fault",
-            count(Tag.and(OF_PARTITION, SUSPICION, BY), Detection::falseSuspicions)),
+            count(Tag.and(OF_PARTITION, SUSPICION, BY), DetectionMetrics::falseSuspicions)),
     FALSE_FAILURES(
             "times a shard was declared failed although it was up and had no scripted fault",
-            count(Tag.and(OF_PARTITION, FAILURE, BY), Detection::falseFailures)),
+            count(Tag.and(OF_PARTITION, FAILURE, BY), DetectionMetrics::falseFailures)),
     UNNECESSARY_FAILURES(
             "times an unavailable shard was declared failed but came back by itself before a"
                     + " recovery restored it",
-            count(Tag.and(OF_FAULT, FAILURE, BY), Detection::unnecessary)),
+            count(Tag.and(OF_FAULT, FAILURE, BY), DetectionMetrics::unnecessary)),
     LATE_HEARTBEATS(
             "heartbeats from shards that had been declared failed",
             each(LateHeartbeat.class, LateHeartbeat::partition).by(FAULT)),
@@ -370,7 +372,7 @@ public enum Metrics implements Metric {
                     + " last",
             each(RoundCompleted.class, RoundCompleted::last)),
     ROUNDS_BROKEN("barrier rounds that a shard missed", each(RoundBroken.class)),
-    MESSAGES_DELIVERED("messages that arrived", count(OF_MESSAGE, Messages::delivered)),
+    MESSAGES_DELIVERED("messages that arrived", count(OF_MESSAGE, MessageMetrics::delivered)),
     MESSAGES_DROPPED(
             "messages that were lost",
             each(MessageDropped.class)
@@ -382,7 +384,7 @@ public enum Metrics implements Metric {
             "completed operations", each(OperationCompleted.class, OperationCompleted::partition)),
     OPERATIONS_REJECTED(
             "operations that were rejected or dropped because of a pause or overload",
-            count(OF_PARTITION, ClientRequests::rejected)),
+            count(OF_PARTITION, RequestMetrics::rejected)),
     OPERATIONS_LOST(
             "operations that were lost because the node was down or the client was unreachable",
             each(OperationLost.class, OperationLost::partition)),
@@ -398,22 +400,24 @@ public enum Metrics implements Metric {
     CONFLICTING_RECOVERIES(
             "recoveries that a handler would start (quorum state 1) for a shard that is up and that"
                     + " another, unreachable handler has not given up on",
-            count(Tag.and(OF_PARTITION, HANDLER), HandlerViews::conflicts).of(HandlerPlaced.class)),
+            count(Tag.and(OF_PARTITION, HANDLER), SplitBrainMetrics::conflicts)
+                    .of(HandlerPlaced.class)),
     VIEW_DISAGREEMENT(
             "times two handlers' views of the shards diverged",
-            count(Tag.and(OF_RUN, HANDLERS), HandlerViews::disagreements).of(HandlerPlaced.class)),
+            count(Tag.and(OF_RUN, HANDLERS), SplitBrainMetrics::disagreements)
+                    .of(HandlerPlaced.class)),
     ELECTIONS(
             "times a member stood for election or, in protocols without voting, became leader",
-            count(Tag.and(OF_RUN, NODE), Leading::elections).of(ElectionObserved.class)),
+            count(Tag.and(OF_RUN, NODE), LeadershipMetrics::elections).of(ElectionObserved.class)),
     FAILED_ELECTIONS(
             "candidacies that timed out with too few votes",
             each(ElectionFailed.class).by(NODE, ElectionFailed::node)),
     LEADER_CHANGES(
             "times leadership passed to a different member",
-            count(Tag.and(OF_RUN, NODE), Leading::changes).of(ElectionObserved.class)),
+            count(Tag.and(OF_RUN, NODE), LeadershipMetrics::changes).of(ElectionObserved.class)),
     TERMS(
             "terms in which a member was leader or candidate",
-            count(OF_RUN, Leading::terms).of(ElectionObserved.class)),
+            count(OF_RUN, LeadershipMetrics::terms).of(ElectionObserved.class)),
     SELF_STOPS(
             "times a member stopped itself because it was declared failed, saw no quorum or lost"
                     + " its lease",
@@ -434,7 +438,7 @@ public enum Metrics implements Metric {
                     .by(Tag.OPERATION)),
     REQUESTS_SENT(
             "client attempts including retries (the offered load), counted when the request ends",
-            count(OF_PARTITION, ClientRequests::sent).of(RequestObserved.class)),
+            count(OF_PARTITION, RequestMetrics::sent).of(RequestObserved.class)),
     BREAKER_OPENINGS(
             "times a client circuit breaker opened, including reopening after a trial request",
             each(BreakerChanged.class, BreakerChanged::partition)
@@ -454,7 +458,7 @@ public enum Metrics implements Metric {
     KEYS_LOST("keys with no remaining replica", each(KeyLost.class)),
     BUCKETS_DUPLICATED(
             "times two shards started serving the same bucket at once",
-            count(OF_RUN, Ownership::duplicated).of(BucketObserved.class)),
+            count(OF_RUN, OwnershipMetrics::duplicated).of(BucketObserved.class)),
     MIGRATIONS_COMPLETED(
             "completed bucket handovers; attributed to the former owner",
             each(MigrationFinished.class, MigrationFinished::from)),
@@ -479,50 +483,54 @@ public enum Metrics implements Metric {
             "machine failures that were avoided because the node had moved away in time",
             count(
                             Tag.and(OF_RUN, NODE),
-                            sieve -> Prophecies.begin(sieve, seen -> new Tally(seen.avoided())))
+                            sieve ->
+                                    PredictionStatistics.begin(
+                                            sieve, seen -> new Tally(seen.avoided())))
                     .of(PredictionObserved.class)),
     WASTED_MOVES(
             "times a node moved off a machine that did not fail",
             count(
                             Tag.and(OF_RUN, NODE),
-                            sieve -> Prophecies.begin(sieve, seen -> new Tally(seen.wasted())))
+                            sieve ->
+                                    PredictionStatistics.begin(
+                                            sieve, seen -> new Tally(seen.wasted())))
                     .of(PredictionObserved.class)),
     FALSE_INCIDENTS(
             "times a peer detected a problem with other peers although both it and they were"
                     + " available",
-            count(Tag.and(OF_RUN, NODE), AmongPeers::falseIncidents).of(PeerObserved.class)),
+            count(Tag.and(OF_RUN, NODE), PeerMetrics::falseIncidents).of(PeerObserved.class)),
     OPERATIONS_DISCARDED(
             "operations that peers rolled back because another log was chosen; each counts once,"
                     + " even if several peers had it",
-            count(OF_RUN, AmongPeers::discarded).of(PeerObserved.class)),
+            count(OF_RUN, PeerMetrics::discarded).of(PeerObserved.class)),
     ANSWERS_FORGOTTEN(
             "votes, log entries and writes that a node acknowledged and then lost in a crash",
             each(AnswersForgotten.class).sum(AnswersForgotten::answers)),
     PEAK_QUEUE_DEPTH(
             "maximum number of recoveries deferred at the same time",
-            peak(Tag.and(OF_PARTITION, BY), Availability::mostQueued)),
+            peak(Tag.and(OF_PARTITION, BY), AvailabilityMetrics::mostQueued)),
     PEAK_UNHEALTHY(
             "maximum number of shards suspected or failed at the same time",
-            peak(Tag.and(OF_PARTITION, BY), Availability::mostUnhealthy)),
+            peak(Tag.and(OF_PARTITION, BY), AvailabilityMetrics::mostUnhealthy)),
     RECOVERY_SUCCESS_RATE(
             "fraction of finished recovery attempts that succeeded",
-            share(Tag.and(OF_FAULT, BY), Recovering::successes)),
+            share(Tag.and(OF_FAULT, BY), RecoveryMetrics::successes)),
     HEALTH_RATIO(
             "fraction of time during which shards were considered healthy",
-            share(Tag.and(OF_PARTITION, BY), Availability::healthy)),
+            share(Tag.and(OF_PARTITION, BY), AvailabilityMetrics::healthy)),
     QUERY_ACCURACY(
             "fraction of shard uptime during which the shard was considered healthy",
-            share(Tag.and(OF_PARTITION, BY), Availability::accuracy)),
+            share(Tag.and(OF_PARTITION, BY), AvailabilityMetrics::accuracy)),
     UNAVAILABILITY(
             "fraction of time during which shards were down, cut off, declared failed or paused for"
                     + " a recovery",
-            share(Tag.and(OF_PARTITION, BY), Availability::out)),
+            share(Tag.and(OF_PARTITION, BY), AvailabilityMetrics::out)),
     REPEATED_REQUESTS(
             "fraction of client attempts that were retries",
-            share(OF_PARTITION, ClientRequests::repeated).of(RequestObserved.class)),
+            share(OF_PARTITION, RequestMetrics::repeated).of(RequestObserved.class)),
     WASTED_WORK(
             "fraction of responses that arrived after the client's timeout",
-            share(OF_PARTITION, ClientRequests::wasted).of(RequestObserved.class)),
+            share(OF_PARTITION, RequestMetrics::wasted).of(RequestObserved.class)),
     PREDICTION_ACCURACY(
             "avoided failures divided by the sum of avoided failures, wasted moves and failures"
                     + " that were not avoided",
@@ -536,35 +544,35 @@ public enum Metrics implements Metric {
             prophecies(it -> it.avoided() + it.missed())),
     REMEDY_SUCCESS_RATE(
             "fraction of peers' finished remedies that succeeded",
-            share(Tag.and(OF_RUN, NODE, REMEDY), AmongPeers::remedies).of(PeerObserved.class)),
+            share(Tag.and(OF_RUN, NODE, REMEDY), PeerMetrics::remedies).of(PeerObserved.class)),
     MISTAKE_RATE(
             "false suspicions per day of shard uptime",
-            rate(Tag.and(OF_PARTITION, BY), Detection::mistakeRate));
+            rate(Tag.and(OF_PARTITION, BY), DetectionMetrics::mistakeRate));
 
     private final String key = Kind.name(this).replace('-', '.');
     private final String description;
-    private final Measure<?> measure;
+    private final MetricDefinition<?> measure;
 
-    Metrics(String description, Each<?> each) {
+    Metrics(String description, EventMetricBuilder<?> each) {
         this(description, each.count());
     }
 
-    Metrics(String description, Measure<?> measure) {
+    Metrics(String description, MetricDefinition<?> measure) {
         this.description = description;
         this.measure = measure;
     }
 
-    private static Measure<Samples> phase(RecoveryPhase phase) {
-        return latency(Tag.and(OF_FAULT, OUTCOME, BY), sieve -> Recovering.phase(phase, sieve))
+    private static MetricDefinition<Samples> phase(RecoveryPhase phase) {
+        return latency(Tag.and(OF_FAULT, OUTCOME, BY), sieve -> RecoveryMetrics.phase(phase, sieve))
                 .undrawn();
     }
 
     /// Defines the ratio of avoided failures to the given denominator.
-    private static Measure<Ratio> prophecies(ToLongFunction<Prophecies> of) {
+    private static MetricDefinition<Ratio> prophecies(ToLongFunction<PredictionStatistics> of) {
         return share(
                         Tag.and(OF_RUN, NODE),
                         sieve ->
-                                Prophecies.begin(
+                                PredictionStatistics.begin(
                                         sieve, it -> new Ratio(it.avoided(), of.applyAsLong(it))))
                 .of(PredictionObserved.class);
     }

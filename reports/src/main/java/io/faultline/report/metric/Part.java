@@ -1,7 +1,7 @@
 package io.faultline.report.metric;
 
 import io.faultline.kernel.Trace;
-import io.faultline.model.Sought;
+import io.faultline.model.RegexLiteral;
 import io.faultline.report.course.Authority;
 import io.faultline.report.course.Course;
 
@@ -32,7 +32,7 @@ public record Part(Metric metric, Map<Tag, String> tags) {
             tags = Collections.unmodifiableMap(new EnumMap<>(tags));
         }
         if (tags.containsKey(Tag.LINE)) {
-            Sought.in(tags.get(Tag.LINE)); // rejects an invalid regular expression
+            RegexLiteral.in(tags.get(Tag.LINE)); // rejects an invalid regular expression
         }
         if (tags.containsKey(Tag.PHASE) && tags.containsKey(Tag.HEALING)) {
             throw new IllegalArgumentException(

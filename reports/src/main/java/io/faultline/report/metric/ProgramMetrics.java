@@ -1,11 +1,11 @@
 package io.faultline.report.metric;
 
-import static io.faultline.report.metric.Measure.count;
-import static io.faultline.report.metric.Measure.latency;
-import static io.faultline.report.metric.Measure.share;
+import static io.faultline.report.metric.MetricDefinition.count;
+import static io.faultline.report.metric.MetricDefinition.latency;
+import static io.faultline.report.metric.MetricDefinition.share;
 
 import io.faultline.model.Kind;
-import io.faultline.model.Sought;
+import io.faultline.model.RegexLiteral;
 import io.faultline.model.observation.ProgramObserved.Printed;
 
 import java.util.List;
@@ -36,9 +36,9 @@ public enum ProgramMetrics implements Metric {
 
     private final String key = Kind.name(this).replace('-', '.');
     private final String description;
-    private final Measure<?> measure;
+    private final MetricDefinition<?> measure;
 
-    ProgramMetrics(String description, Measure<?> measure) {
+    ProgramMetrics(String description, MetricDefinition<?> measure) {
         this.description = description;
         this.measure = measure;
     }
@@ -60,7 +60,8 @@ public enum ProgramMetrics implements Metric {
 
     private static Supplier<Tally> lines(Sieve sieve) {
         var count = new long[1];
-        Predicate<String> isMeant = sieve.value(Tag.LINE).map(Sought::meant).orElse(_ -> true);
+        Predicate<String> isMeant =
+                sieve.value(Tag.LINE).map(RegexLiteral::meant).orElse(_ -> true);
         sieve.course()
                 .on(Printed.class)
                 .then((entry, printed) -> {

@@ -11,7 +11,7 @@ import io.faultline.model.observation.Observed.PartitionPlaced;
 import io.faultline.model.recovery.RecoveryPhase;
 import io.faultline.report.course.Authority;
 import io.faultline.report.course.Course;
-import io.faultline.report.course.Whereabouts;
+import io.faultline.report.course.PlacementTracker;
 
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +30,7 @@ public final class Sieve {
     private final SimTime to;
     private final Frame frame; // null if everything belongs to it
     private final CallStatistics calls;
-    private final Whereabouts whereabouts;
+    private final PlacementTracker whereabouts;
 
     private Sieve(
             Course course,

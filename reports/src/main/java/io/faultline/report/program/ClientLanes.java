@@ -65,7 +65,7 @@ final class ClientLanes {
     }
 
     private Lane operations(String client, List<ClientCall> calls) {
-        var rows = new Rows(ROWS);
+        var rows = new RowLayout(ROWS);
         var marks = new ArrayList<Mark>();
         for (var call : calls) {
             var from = run.time(call.begin());

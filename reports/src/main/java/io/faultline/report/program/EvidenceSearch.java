@@ -70,10 +70,10 @@ final class EvidenceSearch {
     private final Mentions mentions;
     private final SimTime focus;
     private final MentioningLines mentioned;
-    private final Warnings warnings;
-    private final Threads threads;
+    private final WarningSummary warnings;
+    private final BlockedThreads threads;
     private final List<ClientCall> missing;
-    private final Replicas replicas;
+    private final ReplicaComparison replicas;
     private final SuspectSearch suspects;
     private Optional<Line> quoted = Optional.empty();
 
@@ -95,10 +95,10 @@ final class EvidenceSearch {
         mentions = mentions();
         focus = focus();
         mentioned = new MentioningLines(mentions, focus, detection());
-        warnings = new Warnings(firstFault(), time, focus, accused);
-        threads = new Threads(run.trace(), time, witness.map(Trace.Entry::index));
+        warnings = new WarningSummary(firstFault(), time, focus, accused);
+        threads = new BlockedThreads(run.trace(), time, witness.map(Trace.Entry::index));
         missing = anomaly.map(it -> LostWrites.in(it, run)).orElse(List.of());
-        replicas = Replicas.of(missing, run);
+        replicas = ReplicaComparison.of(missing, run);
         var operation = calls.isEmpty() ? firstFault() : run.time(calls.getFirst().begin());
         suspects = new SuspectSearch(new Period(firstFault(), operation, time), hostWeights());
     }
@@ -364,7 +364,7 @@ final class EvidenceSearch {
     }
 
     private Optional<Lines> roles() {
-        var roles = new Nearest<Line>(focus, ROLES);
+        var roles = new NearestInTime<Line>(focus, ROLES);
         for (var it : run.rolePeriods()) {
             if (!it.from().isAfter(time)) {
                 var until = it.to().equals(run.end()) ? "" : ", until " + Timestamps.at(it.to());
@@ -377,7 +377,7 @@ final class EvidenceSearch {
     }
 
     private Lines faults() {
-        var faults = new Nearest<Line>(focus, FAULTS);
+        var faults = new NearestInTime<Line>(focus, FAULTS);
         earlierFaults()
                 .forEach(fault -> {
                     var until = fault.to().map(to -> ", until " + Timestamps.at(to)).orElse("");

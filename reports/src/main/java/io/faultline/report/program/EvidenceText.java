@@ -82,7 +82,7 @@ public final class EvidenceText {
     /// An empty line, the title, and the lines that are closest to the focus.
     static List<String> section(String title, Lines lines, SimTime focus, int limit) {
         var text = new ArrayList<>(List.of("", title));
-        var shown = new Nearest<Line>(focus, limit);
+        var shown = new NearestInTime<Line>(focus, limit);
         lines.lines().forEach(line -> shown.add(line.time(), line));
         int width = lines.lines().stream().mapToInt(it -> it.host().length()).max().orElse(0);
         for (var line : shown.inOrder()) {

@@ -64,7 +64,7 @@ final class HostLanes {
     }
 
     private Lane faultLane() {
-        var rows = new Rows(FAULT_ROWS);
+        var rows = new RowLayout(FAULT_ROWS);
         var bars = new ArrayList<Mark>();
         for (var fault : run.faults()) {
             var to = fault.to().orElse(run.end());

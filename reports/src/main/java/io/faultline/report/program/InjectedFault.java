@@ -2,8 +2,8 @@ package io.faultline.report.program;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
+import io.faultline.model.cluster.NetworkPartitionState;
 import io.faultline.model.cluster.NodeId;
-import io.faultline.model.cluster.Parting;
 import io.faultline.model.observation.Observed.FaultHealed;
 import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.Observed.FaultTookEffect;
@@ -11,7 +11,7 @@ import io.faultline.model.observation.Observed.NodeCrashed;
 import io.faultline.model.observation.Observed.NodePaused;
 import io.faultline.model.observation.Observed.NodeStopped;
 import io.faultline.model.observation.Observed.NodeWiped;
-import io.faultline.report.course.Strike;
+import io.faultline.report.course.InjectionId;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -51,8 +51,9 @@ final class InjectedFault {
     }
 
     /// The faults of a run, in order of injection.
-    static List<InjectedFault> in(Trace trace, Set<String> hosts, List<Parting> cuts) {
-        var faults = new LinkedHashMap<Strike, InjectedFault>();
+    static List<InjectedFault> in(
+            Trace trace, Set<String> hosts, List<NetworkPartitionState> cuts) {
+        var faults = new LinkedHashMap<InjectionId, InjectedFault>();
         for (var entry :
                 trace.only(
                         FaultInjected.class,
@@ -63,16 +64,17 @@ final class InjectedFault {
                         NodePaused.class,
                         NodeWiped.class)) {
             switch (entry.what()) {
-                case FaultInjected it -> faults.put(Strike.of(it), new InjectedFault(it, entry));
+                case FaultInjected it ->
+                        faults.put(InjectionId.of(it), new InjectedFault(it, entry));
                 case FaultHealed it ->
-                        Optional.ofNullable(faults.get(Strike.of(it)))
+                        Optional.ofNullable(faults.get(InjectionId.of(it)))
                                 .ifPresent(fault -> fault.to = Optional.of(entry.time()));
                 case FaultTookEffect it ->
-                        Optional.ofNullable(faults.get(Strike.of(it)))
+                        Optional.ofNullable(faults.get(InjectionId.of(it)))
                                 .ifPresent(
                                         fault -> fault.firstAffected = Optional.of(entry.actor()));
                 default ->
-                        Strike.behind(entry, trace)
+                        InjectionId.behind(entry, trace)
                                 .map(faults::get)
                                 .filter(fault -> fault.to.isEmpty())
                                 .ifPresent(fault -> fault.hit(entry));
@@ -88,7 +90,7 @@ final class InjectedFault {
     }
 
     /// Finds the targets of a fault that changed no host's state, such as a slow disk.
-    private void locate(Set<String> known, List<Parting> cuts) {
+    private void locate(Set<String> known, List<NetworkPartitionState> cuts) {
         if (!hosts.isEmpty()) {
             return;
         }
@@ -109,7 +111,7 @@ final class InjectedFault {
         }
     }
 
-    private static String sides(Parting cut, Set<String> known) {
+    private static String sides(NetworkPartitionState cut, Set<String> known) {
         return cut.sides().stream()
                 .map(side -> side.stream().map(NodeId::name).filter(known::contains).toList())
                 .filter(side -> !side.isEmpty())

@@ -6,7 +6,7 @@ import io.faultline.model.cluster.NodeId;
 import io.faultline.model.fault.Kill;
 import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.Observed.NodeCrashed;
-import io.faultline.report.course.Strike;
+import io.faultline.report.course.InjectionId;
 
 import java.util.Optional;
 
@@ -21,10 +21,10 @@ public final class Kills {
         if (!(entry.what() instanceof NodeCrashed(var node))) {
             return Optional.empty();
         }
-        return Strike.behind(entry, trace)
+        return InjectionId.behind(entry, trace)
                 .filter(strike ->
                         trace.all(FaultInjected.class)
-                                .anyMatch(it -> Strike.of(it).equals(strike) && isKill(it)))
+                                .anyMatch(it -> InjectionId.of(it).equals(strike) && isKill(it)))
                 .map(_ -> sentence(node));
     }
 

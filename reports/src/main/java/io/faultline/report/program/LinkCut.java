@@ -1,8 +1,8 @@
 package io.faultline.report.program;
 
 import io.faultline.kernel.SimTime;
+import io.faultline.model.cluster.NetworkPartitionState;
 import io.faultline.model.cluster.NodeId;
-import io.faultline.model.cluster.Parting;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +29,8 @@ record LinkCut(String host, List<String> peers, SimTime from, SimTime to) {
         return cuts;
     }
 
-    private static List<String> unreachable(Parting parting, int side, ProgramRun run) {
+    private static List<String> unreachable(
+            NetworkPartitionState parting, int side, ProgramRun run) {
         return parting.closed().stream()
                 .filter(way -> way.from() == side)
                 .flatMap(way -> hosts(parting, way.to(), run).stream())
@@ -37,7 +38,7 @@ record LinkCut(String host, List<String> peers, SimTime from, SimTime to) {
                 .toList();
     }
 
-    private static List<String> hosts(Parting parting, int side, ProgramRun run) {
+    private static List<String> hosts(NetworkPartitionState parting, int side, ProgramRun run) {
         return parting.sides().get(side).stream()
                 .map(NodeId::name)
                 .filter(run.hosts()::contains)

@@ -63,10 +63,10 @@ final class LogHtml {
                         .or(() -> run.faults().stream().map(InjectedFault::from).findFirst())
                         .orElse(SimTime.ZERO);
         cited = cited(evidence);
-        var quoted = new Nearest<Row>(focus, LINES);
-        var events = new Nearest<Row>(focus, LINES);
-        var problems = new Nearest<Row>(focus, LINES);
-        var others = new Nearest<Row>(focus, LINES);
+        var quoted = new NearestInTime<Row>(focus, LINES);
+        var events = new NearestInTime<Row>(focus, LINES);
+        var problems = new NearestInTime<Row>(focus, LINES);
+        var others = new NearestInTime<Row>(focus, LINES);
         MergedLog.read(
                 run,
                 line -> {
@@ -99,7 +99,7 @@ final class LogHtml {
                 .collect(Collectors.toSet());
     }
 
-    private void take(Nearest<Row> lines, int maxBytes, int maxRows) {
+    private void take(NearestInTime<Row> lines, int maxBytes, int maxRows) {
         for (var kept : lines.nearestFirst()) {
             var line = kept.line();
             if (rows.containsKey(line.entry())) {

@@ -17,14 +17,14 @@ final class MentioningLines {
 
     private final Mentions mentions;
     private final SimTime detection;
-    private final Nearest<Line> kept;
+    private final NearestInTime<Line> kept;
     private final Set<List<String>> seen = new HashSet<>(); // looked up, never iterated
     private int repeated;
 
     MentioningLines(Mentions mentions, SimTime focus, SimTime detection) {
         this.mentions = mentions;
         this.detection = detection;
-        kept = new Nearest<>(focus, SHOWN);
+        kept = new NearestInTime<>(focus, SHOWN);
     }
 
     void read(LogLine line) {

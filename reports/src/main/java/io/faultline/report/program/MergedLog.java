@@ -31,7 +31,7 @@ import io.faultline.model.observation.ProgramObserved.UnsupportedFeature;
 import io.faultline.model.observation.SocketObserved.AddressChanged;
 import io.faultline.model.observation.SocketObserved.ConnectionDisrupted;
 import io.faultline.model.observation.SocketObserved.ConnectionFailed;
-import io.faultline.report.course.Strike;
+import io.faultline.report.course.InjectionId;
 import io.faultline.report.program.LogClassifier.Part;
 import io.faultline.report.program.LogLine.Source;
 import io.faultline.report.text.Printable;
@@ -52,7 +52,8 @@ final class MergedLog {
 
     private final ProgramRun run;
     private final LogClassifier classifier = new LogClassifier();
-    private final Map<Strike, InjectedFault> faults = new HashMap<>(); // looked up, never iterated
+    private final Map<InjectionId, InjectedFault> faults =
+            new HashMap<>(); // looked up, never iterated
 
     private MergedLog(ProgramRun run) {
         this.run = run;
@@ -85,11 +86,11 @@ final class MergedLog {
             case AntithesisOutput(var line) -> output(entry, line);
             case FaultInjected it -> {
                 var fault = run.faults().get(faults.size());
-                faults.put(Strike.of(it), fault);
+                faults.put(InjectionId.of(it), fault);
                 yield fault(entry, fault.name() + " begins: " + fault.summary());
             }
             case FaultHealed it -> {
-                var fault = faults.get(Strike.of(it));
+                var fault = faults.get(InjectionId.of(it));
                 yield fault(entry, fault.name() + " ends: " + fault.summary());
             }
             case ProgramObserved it -> program(entry, it);

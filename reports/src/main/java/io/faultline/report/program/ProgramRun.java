@@ -2,7 +2,7 @@ package io.faultline.report.program;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
-import io.faultline.model.cluster.Parting;
+import io.faultline.model.cluster.NetworkPartitionState;
 import io.faultline.model.fault.Roles;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 import io.faultline.model.runtime.disk.DiskLoss;
@@ -26,7 +26,7 @@ public final class ProgramRun {
 
     private final Trace trace;
     private final SimTime end;
-    private final List<Parting> cuts;
+    private final List<NetworkPartitionState> cuts;
     private final List<RolePeriod> rolePeriods;
     private final List<DiskLoss> diskLosses;
     private final HangDumps dumps;
@@ -40,7 +40,7 @@ public final class ProgramRun {
             Trace trace,
             ClientHistory history,
             SimTime end,
-            List<Parting> cuts,
+            List<NetworkPartitionState> cuts,
             Optional<Roles> roles,
             List<DiskLoss> diskLosses,
             HangDumps dumps,
@@ -99,7 +99,7 @@ public final class ProgramRun {
         return end;
     }
 
-    List<Parting> cuts() {
+    List<NetworkPartitionState> cuts() {
         return cuts;
     }
 

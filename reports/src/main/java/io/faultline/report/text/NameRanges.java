@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Abbreviates a list of names by collapsing consecutively numbered ones into ranges, as in
-/// `n0–n3 n7 db`.
+/// Abbreviates a list of names by collapsing consecutively numbered ones into ranges, as in `n0–n3
+/// n7 db`.
 public final class NameRanges {
 
     private static final Pattern NUMBERED = Pattern.compile("(.*?)(0|[1-9]\\d{0,8})");

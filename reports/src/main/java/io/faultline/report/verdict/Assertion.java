@@ -14,10 +14,10 @@ import java.util.Optional;
 
 /// An Antithesis SDK assertion in the code of a program under test, identified by its type and
 /// message. Also parses the JSON lines that the SDK emits when an assertion is evaluated.
-public record Assertion(Demand demand, String message) {
+public record Assertion(AssertionType demand, String message) {
 
     /// Represents the SDK's `setup_complete` signal, which means that faults may begin.
-    public static final Assertion SETUP = new Assertion(Demand.REACHABLE, "setup complete");
+    public static final Assertion SETUP = new Assertion(AssertionType.REACHABLE, "setup complete");
 
     /// The prefix of every line that the SDK writes.
     private static final String BEGIN = "{\"antithesis_";
@@ -81,7 +81,7 @@ public record Assertion(Demand demand, String message) {
     }
 
     private static Optional<Reached> reached(Map<String, String> values) {
-        return Demand.named(values.getOrDefault("display_type", ""))
+        return AssertionType.named(values.getOrDefault("display_type", ""))
                 .filter(_ -> "true".equals(values.get("hit")))
                 .map(demand ->
                         new Reached(

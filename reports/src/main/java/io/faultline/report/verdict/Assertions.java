@@ -35,7 +35,7 @@ public record Assertions(List<Assertion> known, List<Unnamed> unnamed) {
     /// A call whose message is not a constant.
     ///
     /// @param place its source file and line
-    public record Unnamed(Demand demand, String place) {
+    public record Unnamed(AssertionType demand, String place) {
         @Override
         public String toString() {
             return demand + " at " + place;
@@ -55,7 +55,7 @@ public record Assertions(List<Assertion> known, List<Unnamed> unnamed) {
             }
         }
 
-        boolean satisfies(Demand demand) {
+        boolean satisfies(AssertionType demand) {
             return held != null || failed != null && demand.holdsEachTime();
         }
     }
@@ -142,7 +142,7 @@ public record Assertions(List<Assertion> known, List<Unnamed> unnamed) {
                                     "%s %s at %s"
                                             .formatted(
                                                     entry.actor(),
-                                                    demand == Demand.UNREACHABLE
+                                                    demand == AssertionType.UNREACHABLE
                                                             ? "reached the assertion"
                                                             : "failed the assertion",
                                                     entry.time()),

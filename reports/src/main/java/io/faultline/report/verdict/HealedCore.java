@@ -4,7 +4,7 @@ import io.faultline.kernel.Trace;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.cluster.PartitionStatus;
-import io.faultline.model.fault.Impact;
+import io.faultline.model.fault.ImpactCategory;
 import io.faultline.model.observation.Observed.DownCause;
 import io.faultline.model.observation.Observed.FaultHealed;
 import io.faultline.model.observation.Observed.FaultInjected;
@@ -16,7 +16,7 @@ import io.faultline.model.observation.Observed.PartitionUp;
 import io.faultline.model.observation.Observed.StatusChanged;
 import io.faultline.report.course.Authority;
 import io.faultline.report.course.Course;
-import io.faultline.report.course.Strike;
+import io.faultline.report.course.InjectionId;
 import io.faultline.report.text.Quantity;
 
 import java.util.ArrayList;
@@ -69,21 +69,21 @@ public record HealedCore(int total, SortedMap<PartitionId, Integer> keptOut) {
         var places = new HashMap<PartitionId, NodeId>(); // never iterated
         var wiped = new HashMap<NodeId, Trace.Entry>(); // never iterated
         var down = new TreeMap<PartitionId, Trace.Entry>();
-        var striking = new TreeMap<Strike, FaultInjected>();
-        var outages = new TreeMap<PartitionId, List<Strike>>();
+        var striking = new TreeMap<InjectionId, FaultInjected>();
+        var outages = new TreeMap<PartitionId, List<InjectionId>>();
         var failed = new TreeSet<PartitionId>();
         var course = new Course(Authority.inCharge(trace));
         course.on(PartitionPlaced.class).then((_, it) -> places.put(it.partition(), it.node()));
         course.on(NodeWiped.class).then((at, it) -> wiped.put(it.node(), at));
         course.on(NodeReplaced.class).then((_, it) -> wiped.remove(it.node()));
         course.on(PartitionUp.class).then((_, it) -> down.remove(it.partition()));
-        course.on(FaultInjected.class).then((_, it) -> striking.put(Strike.of(it), it));
-        course.on(FaultHealed.class).then((_, it) -> striking.remove(Strike.of(it)));
+        course.on(FaultInjected.class).then((_, it) -> striking.put(InjectionId.of(it), it));
+        course.on(FaultHealed.class).then((_, it) -> striking.remove(InjectionId.of(it)));
         course.on(PartitionDown.class)
                 .then((at, it) -> {
                     down.put(it.partition(), at);
                     var before = outages.computeIfAbsent(it.partition(), _ -> new ArrayList<>());
-                    Strike.behind(at, trace).ifPresent(before::add);
+                    InjectionId.behind(at, trace).ifPresent(before::add);
                 });
         course.on(StatusChanged.class)
                 .then((_, it) -> {
@@ -124,13 +124,13 @@ public record HealedCore(int total, SortedMap<PartitionId, Integer> keptOut) {
             Trace trace,
             Trace.Entry down,
             PartitionId partition,
-            SortedMap<Strike, FaultInjected> striking) {
-        var cause = Strike.behind(down, trace).filter(striking::containsKey);
+            SortedMap<InjectionId, FaultInjected> striking) {
+        var cause = InjectionId.behind(down, trace).filter(striking::containsKey);
         if (cause.isPresent()) {
             return cause.get().fault();
         }
         return striking.values().stream()
-                .filter(fault -> !Impact.FAILED_RECOVERY.isCausedBy(fault))
+                .filter(fault -> !ImpactCategory.FAILED_RECOVERY.isCausedBy(fault))
                 .filter(fault -> fault.targets().contains(partition))
                 .mapToInt(FaultInjected::fault)
                 .findFirst()
@@ -139,9 +139,9 @@ public record HealedCore(int total, SortedMap<PartitionId, Integer> keptOut) {
 
     /// The fault that makes the recoveries of a partition fail, if one does.
     private static Optional<Integer> hazard(
-            PartitionId partition, SortedMap<Strike, FaultInjected> striking) {
+            PartitionId partition, SortedMap<InjectionId, FaultInjected> striking) {
         return striking.values().stream()
-                .filter(Impact.FAILED_RECOVERY::isCausedBy)
+                .filter(ImpactCategory.FAILED_RECOVERY::isCausedBy)
                 .filter(fault -> fault.targets().contains(partition))
                 .map(FaultInjected::fault)
                 .findFirst();

@@ -7,9 +7,9 @@ import static io.faultline.report.TraceBuilder.time;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.kernel.Outcome;
+import io.faultline.model.cluster.NetworkPartitionState;
+import io.faultline.model.cluster.NetworkPartitionState.Way;
 import io.faultline.model.cluster.NodeId;
-import io.faultline.model.cluster.Parting;
-import io.faultline.model.cluster.Parting.Way;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.cluster.StatusReason;
 import io.faultline.model.cluster.Topology;
@@ -107,11 +107,11 @@ class ClusterMapTest {
         var map =
                 map(
                         List.of(
-                                new Parting(
+                                new NetworkPartitionState(
                                         time(1000),
                                         List.of(one, others),
                                         List.of(new Way(0, 1), new Way(1, 0))),
-                                new Parting(
+                                new NetworkPartitionState(
                                         time(2000), List.of(one, others), List.of(new Way(1, 0)))));
         assertThat(ClusterMap.at(time(999), map.cuts()).sentence()).isEqualTo("connected");
         assertThat(ClusterMap.at(time(1000), map.cuts()).sentence())
@@ -137,7 +137,7 @@ class ClusterMapTest {
         return ClusterMap.at(time(millis), map.spots().get(spot).looks()).text();
     }
 
-    private ClusterMap map(List<Parting> partings) {
+    private ClusterMap map(List<NetworkPartitionState> partings) {
         var result =
                 Result.of(
                         "test",

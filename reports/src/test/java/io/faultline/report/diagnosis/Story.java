@@ -9,7 +9,7 @@ import static io.faultline.report.TraceBuilder.time;
 import io.faultline.kernel.Observation;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
-import io.faultline.model.Changed;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.cluster.StatusReason;
 import io.faultline.model.observation.Observed.AttemptFinished;
@@ -35,7 +35,7 @@ final class Story {
     static final double END = 10_000;
 
     private static final Rules RULES =
-            Changed.in(
+            RecordCopier.in(
                     ThreeRegions.RULES, "maxConcurrent", 1, "onPauseTimeout", OnPauseTimeout.ABORT);
 
     private final TraceBuilder builder = new TraceBuilder();

@@ -56,7 +56,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.kernel.Observation;
 import io.faultline.kernel.Trace;
-import io.faultline.model.Changed;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.cluster.PartitionStatus;
@@ -167,7 +167,7 @@ class InvariantTest {
     private static final NodeId N2 = new NodeId("n2");
 
     private static final Rules RULES =
-            Changed.in(
+            RecordCopier.in(
                     ThreeRegions.RULES,
                     "maxConcurrent",
                     1,
@@ -1115,8 +1115,8 @@ class InvariantTest {
 
     @Test
     void aDrainedRecoveryMayRequestTheLockLaterOnlyIfEachStepNeedsAMajority() {
-        assertThat(afterDrain(Changed.in(RULES, "agreement", Agreement.EACH_STEP))).isEmpty();
-        assertThat(afterDrain(Changed.in(RULES, "agreement", Agreement.MAJORITY))).hasSize(1);
+        assertThat(afterDrain(RecordCopier.in(RULES, "agreement", Agreement.EACH_STEP))).isEmpty();
+        assertThat(afterDrain(RecordCopier.in(RULES, "agreement", Agreement.MAJORITY))).hasSize(1);
     }
 
     private static List<Violation> afterDrain(Rules rules, Observation... atThatInstant) {
@@ -1345,7 +1345,7 @@ class InvariantTest {
             InProgress inProgress,
             PauseSharing pause,
             boolean movingTakesTime) {
-        return Changed.in(
+        return RecordCopier.in(
                 RULES,
                 "onPauseTimeout",
                 onPauseTimeout,

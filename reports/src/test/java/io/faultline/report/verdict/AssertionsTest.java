@@ -68,7 +68,7 @@ class AssertionsTest {
 
     @Test
     void whatIsNeverReachedWasNotTested() {
-        for (var demand : Demand.values()) {
+        for (var demand : AssertionType.values()) {
             assertThat(judge(List.of(new Assertion(demand, "m"))))
                     .singleElement()
                     .returns(

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 
 /// A system in which nothing happens but heartbeats, two a second from each partition, or what
 /// takes their place.
-record Cluster(Heartbeats heartbeats, int partitions) {
+record Cluster(HeartbeatTopology heartbeats, int partitions) {
 
     /// Until everybody has started, and has been looked at for the first time.
     private static final Duration START = Duration.ofSeconds(3);
@@ -28,7 +28,7 @@ record Cluster(Heartbeats heartbeats, int partitions) {
     /// Everything that is measured.
     static List<Cluster> all() {
         var all = new ArrayList<Cluster>();
-        for (var heartbeats : Heartbeats.values()) {
+        for (var heartbeats : HeartbeatTopology.values()) {
             IntStream.of(SIZES)
                     .filter(partitions -> partitions <= heartbeats.largest())
                     .forEach(partitions -> all.add(new Cluster(heartbeats, partitions)));
@@ -41,7 +41,7 @@ record Cluster(Heartbeats heartbeats, int partitions) {
     ///
     /// @param args heartbeats, partitions, warm-up in ms, iterations, and the length of each in ms
     public static void main(String[] args) {
-        var cluster = new Cluster(Heartbeats.valueOf(args[0]), Integer.parseInt(args[1]));
+        var cluster = new Cluster(HeartbeatTopology.valueOf(args[0]), Integer.parseInt(args[1]));
         var simulation = cluster.start();
         cost(simulation, Long.parseLong(args[2]));
         for (int i = 0; i < Integer.parseInt(args[3]); i++) {
@@ -77,7 +77,7 @@ record Cluster(Heartbeats heartbeats, int partitions) {
     /// A scenario with such a system.
     ///
     /// @param more the rest of the file
-    static Scenario scenario(Heartbeats heartbeats, int partitions, String more) {
+    static Scenario scenario(HeartbeatTopology heartbeats, int partitions, String more) {
         var yaml =
                 """
                 apiVersion: faultline/v1

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.function.DoublePredicate;
 
 /// Runs `faultline search` as a child process until it finds one known defect, and measures the CPU
-/// time, for the [Defects] benchmark. A failure counts only if the same seed passes on the control,
-/// which is the fixed release or configuration.
+/// time, for the [DefectBenchmark] benchmark. A failure counts only if the same seed passes on the
+/// control, which is the fixed release or configuration.
 ///
 /// @param directory contains the results of each trial, in a directory named after its first seed
 record DefectSearch(
@@ -42,7 +42,7 @@ record DefectSearch(
     }
 
     /// Searches until a failure is the defect. If the control fails too, the search is resumed.
-    Trial trial(long firstSeed, double cap) throws IOException, InterruptedException {
+    DefectTrial trial(long firstSeed, double cap) throws IOException, InterruptedException {
         var results = directory.resolve(Long.toString(firstSeed));
         var watch = new RunWatch(results.resolve("runs.ndjson"), defect.check().orElse(""));
         double cpuSeconds = 0;
@@ -65,7 +65,7 @@ record DefectSearch(
             cpuSeconds += search.cpuSeconds();
             boolean isCapped = search.cpuSeconds() >= left;
             if (isCapped || controlPasses(watch.seed(), results)) {
-                return new Trial(
+                return new DefectTrial(
                         isCapped ? cap : cpuSeconds,
                         isCapped ? cap : reportedSeconds,
                         watch.runs(),

@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The list of known bugs in released systems that the [Defects] benchmark searches for, read from
-/// a YAML file. Each has a scenario, and the settings that select a fixed version as a control.
+/// The list of known bugs in released systems that the [DefectBenchmark] benchmark searches for,
+/// read from a YAML file. Each has a scenario, and the settings that select a fixed version as a
+/// control.
 public record DefectSuite(@Setting("the defects") List<Entry> defects) {
 
     /// A defect of a released system.

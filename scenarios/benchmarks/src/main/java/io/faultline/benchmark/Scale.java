@@ -53,20 +53,21 @@ public final class Scale {
     public static void main(String[] args) throws IOException, InterruptedException {
         var arguments = new ArrayList<>(List.of(args));
         if (arguments.equals(List.of("million"))) {
-            System.exit(answer(Jvm.ask(TreeLoss.HEAP, TreeLoss.class)));
+            System.exit(
+                    answer(ForkedJvm.ask(MillionShardBenchmark.HEAP, MillionShardBenchmark.class)));
         }
         if (arguments.equals(List.of("seeds"))) {
-            System.exit(answer(Jvm.ask(Seeds.class)));
+            System.exit(answer(ForkedJvm.ask(SeedCostBenchmark.class)));
         }
         if (arguments.equals(List.of("warm"))) {
-            System.exit(answer(Jvm.ask(WarmRun.class)));
+            System.exit(answer(ForkedJvm.ask(WarmRun.class)));
         }
         if (arguments.size() == 2 && arguments.getFirst().equals("start")) {
-            Start.measure(Path.of(arguments.getLast()));
+            StartupBenchmark.measure(Path.of(arguments.getLast()));
             return;
         }
         if (!arguments.isEmpty() && arguments.getFirst().equals("defects")) {
-            System.exit(Defects.run(arguments.subList(1, arguments.size())));
+            System.exit(DefectBenchmark.run(arguments.subList(1, arguments.size())));
         }
         boolean quick = arguments.remove("--quick");
         if (arguments.size() != 1 || !Files.isDirectory(Path.of(arguments.getFirst()))) {
@@ -83,7 +84,7 @@ public final class Scale {
 
     /// @return whether all measurements completed, regardless of whether the targets were met
     private boolean measure(Path folder) throws IOException, InterruptedException {
-        var before = Jvm.describe();
+        var before = ForkedJvm.describe();
         System.out.println(before);
         for (int round = 1; round <= rounds; round++) {
             for (var cluster : Cluster.all()) {
@@ -96,7 +97,7 @@ public final class Scale {
         failed |= zoneLoss.isEmpty();
         System.out.println(table());
         goals().forEach(System.out::println);
-        var after = Jvm.describe();
+        var after = ForkedJvm.describe();
         System.out.println(after);
         Files.writeString(folder.resolve("scale.md"), page(before, after));
         Files.writeString(folder.resolve("scale.csv"), csv());
@@ -106,7 +107,7 @@ public final class Scale {
 
     private void measure(Cluster cluster) throws IOException, InterruptedException {
         var answer =
-                Jvm.ask(
+                ForkedJvm.ask(
                         Cluster.class,
                         cluster.heartbeats().name(),
                         Integer.toString(cluster.partitions()),
@@ -136,21 +137,21 @@ public final class Scale {
         return cost(cluster).stream().map(cost -> MILLIS_PER_SECOND / cost).findFirst();
     }
 
-    private List<Goal> goals() {
+    private List<PerformanceTarget> goals() {
         return List.of(
-                realTime(new Cluster(Heartbeats.FULL_MESH, 100), 40),
-                realTime(new Cluster(Heartbeats.RING, 10_000), 10),
-                realTime(new Cluster(Heartbeats.TREE, 10_000), 10),
-                realTime(new Cluster(Heartbeats.VIEWS, 1_000), 1),
-                Goal.most(
+                realTime(new Cluster(HeartbeatTopology.FULL_MESH, 100), 40),
+                realTime(new Cluster(HeartbeatTopology.RING, 10_000), 10),
+                realTime(new Cluster(HeartbeatTopology.TREE, 10_000), 10),
+                realTime(new Cluster(HeartbeatTopology.VIEWS, 1_000), 1),
+                PerformanceTarget.most(
                         "peak heap, " + ZoneLoss.TITLE,
                         4096,
                         "MB",
                         zoneLoss.stream().mapToDouble(ZoneLoss::megabytes).findFirst()));
     }
 
-    private Goal realTime(Cluster cluster, double times) {
-        return Goal.least(cluster.toString(), times, "× real time", speed(cluster));
+    private PerformanceTarget realTime(Cluster cluster, double times) {
+        return PerformanceTarget.least(cluster.toString(), times, "× real time", speed(cluster));
     }
 
     private List<Cluster> measured() {
@@ -164,8 +165,8 @@ public final class Scale {
                                 .formatted(
                                         cluster.partitions(),
                                         cluster.heartbeats(),
-                                        Goal.number(cost(cluster).getAsDouble()),
-                                        Goal.number(speed(cluster).getAsDouble())))
+                                        PerformanceTarget.number(cost(cluster).getAsDouble()),
+                                        PerformanceTarget.number(speed(cluster).getAsDouble())))
                 .collect(
                         Collectors.joining(
                                 "",
@@ -190,7 +191,7 @@ public final class Scale {
     }
 
     private List<ScalePlot.Curve> curves() {
-        return Arrays.stream(Heartbeats.values())
+        return Arrays.stream(HeartbeatTopology.values())
                 .map(heartbeats ->
                         new ScalePlot.Curve(
                                 heartbeats.toString(),
@@ -234,7 +235,9 @@ public final class Scale {
                 .formatted(
                         table(),
                         zoneLoss(),
-                        goals().stream().map(Goal::toString).collect(Collectors.joining("\n")),
+                        goals().stream()
+                                .map(PerformanceTarget::toString)
+                                .collect(Collectors.joining("\n")),
                         quick ? "--quick " : "",
                         before,
                         after.substring(after.lastIndexOf(' ') + 1),

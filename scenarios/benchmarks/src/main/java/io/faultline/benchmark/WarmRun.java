@@ -26,7 +26,7 @@ public final class WarmRun {
     /// Prints the medians.
     public static void main(String[] args) throws IOException {
         var scenario = new ScenarioParser().parse(Catalogue.load().find(SCENARIO), Map.of());
-        try (var scratch = new Scratch()) {
+        try (var scratch = new ScratchDirectory()) {
             var verdicts = new ArrayList<Double>();
             var files = new ArrayList<Double>();
             for (int i = 0; i < WARMUP + RUNS; i++) {
@@ -40,8 +40,8 @@ public final class WarmRun {
                     Locale.ROOT,
                     "%s, warm: %.0f ms to the verdict, %.0f ms to the last file%n",
                     SCENARIO,
-                    Seeds.median(verdicts),
-                    Seeds.median(files));
+                    SeedCostBenchmark.median(verdicts),
+                    SeedCostBenchmark.median(files));
         }
     }
 

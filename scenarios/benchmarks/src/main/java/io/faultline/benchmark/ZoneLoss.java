@@ -26,7 +26,7 @@ record ZoneLoss(double seconds, long events, double megabytes) {
 
     /// Asks a new JVM with 4 GB; empty if an expectation was not met, or if that was not enough.
     static Optional<ZoneLoss> measure() throws IOException, InterruptedException {
-        return Jvm.ask(ZoneLoss.class)
+        return ForkedJvm.ask(ZoneLoss.class)
                 .map(answer -> answer.split(" "))
                 .map(words ->
                         new ZoneLoss(
@@ -50,7 +50,7 @@ record ZoneLoss(double seconds, long events, double megabytes) {
                         .collect(Collectors.joining(", "));
         var scenario =
                 Cluster.scenario(
-                        Heartbeats.COORDINATOR,
+                        HeartbeatTopology.COORDINATOR,
                         PARTITIONS,
                         """
                         phases: { warmup: 1m, chaos: %sm, quiet: 1m }

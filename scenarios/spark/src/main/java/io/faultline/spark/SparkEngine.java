@@ -1,10 +1,10 @@
 package io.faultline.spark;
 
 import io.faultline.scenario.campaign.Engine;
-import io.faultline.scenario.campaign.LostEngine;
+import io.faultline.scenario.campaign.EngineLostException;
 import io.faultline.scenario.campaign.RunRecord;
 import io.faultline.scenario.campaign.Task;
-import io.faultline.spark.Portion.Made;
+import io.faultline.spark.ExecutorTask.Made;
 
 import org.apache.spark.SparkContext;
 import org.apache.spark.SparkDriverExecutionException;
@@ -27,9 +27,9 @@ import java.util.stream.Stream;
 
 /// Executes the simulation runs of a campaign (a search or sweep) on an Apache Spark cluster.
 ///
-/// Runs are submitted in waves. Each wave is a Spark job with one [Portion] per core, sized from
-/// the measured time per run. Three waves are in flight at once, so that no core idles while the
-/// slowest run of a wave finishes.
+/// Runs are submitted in waves. Each wave is a Spark job with one [ExecutorTask] per core, sized
+/// from the measured time per run. Three waves are in flight at once, so that no core idles while
+/// the slowest run of a wave finishes.
 final class SparkEngine implements Engine {
 
     private static final int WAVES = 3;
@@ -40,7 +40,7 @@ final class SparkEngine implements Engine {
     private static final int MOST_RUNS = 1000;
 
     private final SparkContext spark;
-    private final Shipping shipping;
+    private final JarDistributor shipping;
     private volatile boolean interrupted;
 
     SparkEngine(SparkContext spark) {
@@ -48,7 +48,7 @@ final class SparkEngine implements Engine {
         try {
             var folder = Files.createTempDirectory("faultline-spark-");
             folder.toFile().deleteOnExit();
-            this.shipping = new Shipping(folder, file -> spark.addFile(file.toString()));
+            this.shipping = new JarDistributor(folder, file -> spark.addFile(file.toString()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -101,7 +101,8 @@ final class SparkEngine implements Engine {
             case SparkDriverExecutionException e
                     when e.getCause() instanceof RuntimeException ours ->
                     ours;
-            default -> new LostEngine("the Spark job failed: " + firstLine(failure), failure);
+            default ->
+                    new EngineLostException("the Spark job failed: " + firstLine(failure), failure);
         };
     }
 
@@ -111,12 +112,12 @@ final class SparkEngine implements Engine {
 
     /// The function that runs on an executor.
     private static final class Making
-            extends AbstractFunction1<scala.collection.Iterator<Portion>, Made>
+            extends AbstractFunction1<scala.collection.Iterator<ExecutorTask>, Made>
             implements Serializable {
         private static final long serialVersionUID = 1;
 
         @Override
-        public Made apply(scala.collection.Iterator<Portion> portions) {
+        public Made apply(scala.collection.Iterator<ExecutorTask> portions) {
             return portions.next().made();
         }
     }
@@ -158,16 +159,16 @@ final class SparkEngine implements Engine {
             }
         }
 
-        private synchronized List<Portion> next() {
+        private synchronized List<ExecutorTask> next() {
             int portions = spark.defaultParallelism();
             long runs = Math.clamp(NANOS_OF_PORTION / nanosOfRun, 1, MOST_RUNS);
-            var wave = new ArrayList<Portion>();
+            var wave = new ArrayList<ExecutorTask>();
             while (wave.size() < portions && goesOn()) {
                 var portion = new ArrayList<Task>();
                 while (portion.size() < runs && goesOn()) {
                     portion.add(sent(tasks.next()));
                 }
-                wave.add(new Portion(Batch.of(portion)));
+                wave.add(new ExecutorTask(SeedBatch.of(portion)));
             }
             return wave;
         }

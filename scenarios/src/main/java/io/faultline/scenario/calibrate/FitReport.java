@@ -2,7 +2,7 @@ package io.faultline.scenario.calibrate;
 
 import io.faultline.report.CampaignHtml;
 import io.faultline.report.CampaignHtml.Banner;
-import io.faultline.report.chart.Distributions;
+import io.faultline.report.chart.CdfChart;
 import io.faultline.report.html.Html;
 import io.faultline.report.json.JsonObject;
 import io.faultline.report.text.Quantity;
@@ -20,7 +20,8 @@ import java.util.stream.IntStream;
 /// @param name the name of the scenario
 /// @param metric the latency metric that was compared
 /// @param explanations the timeout changes that would explain a difference, best first
-public record FitReport(String name, String metric, Fit fit, List<BetterFit> explanations) {
+public record FitReport(
+        String name, String metric, GoodnessOfFit fit, List<TimeoutSuggestion> explanations) {
 
     private static final int MOST = 3;
     private static final double LEAST = 0.001;
@@ -45,8 +46,8 @@ public record FitReport(String name, String metric, Fit fit, List<BetterFit> exp
     private Row row(String figure, double percent) {
         return new Row(
                 figure,
-                Quantity.time(Math.round(Fit.percentile(percent, fit.measured()))),
-                Quantity.time(Math.round(Fit.percentile(percent, fit.predicted()))),
+                Quantity.time(Math.round(GoodnessOfFit.percentile(percent, fit.measured()))),
+                Quantity.time(Math.round(GoodnessOfFit.percentile(percent, fit.predicted()))),
                 String.format(Locale.ROOT, "%+.1f %%", 100 * fit.difference(percent)));
     }
 
@@ -59,7 +60,7 @@ public record FitReport(String name, String metric, Fit fit, List<BetterFit> exp
                 + ")";
     }
 
-    private static String chance(Fit fit) {
+    private static String chance(GoodnessOfFit fit) {
         return fit.chance() < LEAST
                 ? "p < 0.001"
                 : "p = "
@@ -69,11 +70,11 @@ public record FitReport(String name, String metric, Fit fit, List<BetterFit> exp
                                 .toPlainString();
     }
 
-    private static String set(BetterFit explanation) {
+    private static String set(TimeoutSuggestion explanation) {
         return "--set %s=%s".formatted(explanation.path(), explanation.value());
     }
 
-    private List<BetterFit> best() {
+    private List<TimeoutSuggestion> best() {
         return explanations.stream().limit(MOST).toList();
     }
 
@@ -146,12 +147,12 @@ public record FitReport(String name, String metric, Fit fit, List<BetterFit> exp
     private static JsonObject json(double[] times) {
         return new JsonObject()
                 .with("count", times.length)
-                .with("p50", Math.round(Fit.percentile(50, times)))
-                .with("p90", Math.round(Fit.percentile(90, times)))
-                .with("max", Math.round(Fit.percentile(100, times)));
+                .with("p50", Math.round(GoodnessOfFit.percentile(50, times)))
+                .with("p90", Math.round(GoodnessOfFit.percentile(90, times)))
+                .with("max", Math.round(GoodnessOfFit.percentile(100, times)));
     }
 
-    private static JsonObject json(BetterFit explanation) {
+    private static JsonObject json(TimeoutSuggestion explanation) {
         return new JsonObject()
                 .with("setting", explanation.path())
                 .with("today", explanation.today())
@@ -178,7 +179,7 @@ public record FitReport(String name, String metric, Fit fit, List<BetterFit> exp
                 .write(new LinkedHashMap<>(), html);
         CampaignHtml.section(metric, html);
         html.raw("<div class=\"card\">");
-        html.raw(new Distributions(metric, fit.measured(), fit.predicted()).svg());
+        html.raw(new CdfChart(metric, fit.measured(), fit.predicted()).svg());
         html.raw("</div>\n<div class=\"card\"><div class=\"scroll\" tabindex=\"0\">");
         html.raw("<table class=\"matrix\"><thead><tr><td class=\"gap\"></td>");
         for (var head : List.of("measured", "predicted", "difference")) {

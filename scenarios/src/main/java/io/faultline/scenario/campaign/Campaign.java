@@ -41,7 +41,7 @@ public final class Campaign {
         STABLE("the requested number of seeds found nothing new"),
         /// The time budget was exhausted.
         BUDGET("the time budget was exhausted"),
-        /// No seed was run, since a [Baseline] showed that none can test anything.
+        /// No seed was run, since a [BaselineFailure] showed that none can test anything.
         BASELINE("the scenario fails even without faults"),
         /// It was interrupted.
         INTERRUPTED("interrupted");

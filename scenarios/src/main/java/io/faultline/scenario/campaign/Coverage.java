@@ -4,7 +4,7 @@ import io.faultline.kernel.Trace;
 import io.faultline.model.Kind;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.cluster.PartitionId;
-import io.faultline.model.fault.Impact;
+import io.faultline.model.fault.ImpactCategory;
 import io.faultline.model.observation.Observed.FaultHealed;
 import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.Observed.FaultTookEffect;
@@ -19,7 +19,7 @@ import io.faultline.model.observation.Observed.PartitionUp;
 import io.faultline.model.observation.Observed.PhaseEntered;
 import io.faultline.model.recovery.RecoveryPhase;
 import io.faultline.report.course.Course;
-import io.faultline.report.course.Strike;
+import io.faultline.report.course.InjectionId;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -146,18 +146,18 @@ public record Coverage(SortedMap<String, SortedMap<String, Long>> runs) {
 
         static List<Spell> of(Trace trace) {
             var hosted = new HashMap<NodeId, Set<PartitionId>>();
-            var strikes = new LinkedHashMap<Strike, AbstractState>();
+            var strikes = new LinkedHashMap<InjectionId, AbstractState>();
             var course = new Course(trace);
             course.on(PartitionPlaced.class)
                     .then((_, it) ->
                             hosted.computeIfAbsent(it.node(), _ -> new HashSet<>())
                                     .add(it.partition()));
             course.on(FaultInjected.class)
-                    .then((_, it) -> strikes.put(Strike.of(it), new AbstractState(it)));
+                    .then((_, it) -> strikes.put(InjectionId.of(it), new AbstractState(it)));
             course.on(FaultTookEffect.class)
-                    .then((at, it) -> strikes.get(Strike.of(it)).effect = at.time().nanos());
+                    .then((at, it) -> strikes.get(InjectionId.of(it)).effect = at.time().nanos());
             course.on(FaultHealed.class)
-                    .then((at, it) -> strikes.get(Strike.of(it)).end = at.time().nanos());
+                    .then((at, it) -> strikes.get(InjectionId.of(it)).end = at.time().nanos());
             course.on(NodeCrashed.class)
                     .then((at, it) ->
                             culprit(trace, at)
@@ -186,21 +186,21 @@ public record Coverage(SortedMap<String, SortedMap<String, Long>> runs) {
         /// What stops a node that first did what it had to do. A node without partitions has
         /// nothing to do, and stops at once.
         private static Stream<AbstractState> stopping(
-                Map<Strike, AbstractState> strikes, Set<PartitionId> partitions) {
+                Map<InjectionId, AbstractState> strikes, Set<PartitionId> partitions) {
             return strikes.values().stream().filter(state -> state.stops(partitions));
         }
     }
 
     /// The strike that did something to a node itself, and not by what others made of it.
-    private static Optional<Strike> culprit(Trace trace, Trace.Entry entry) {
+    private static Optional<InjectionId> culprit(Trace trace, Trace.Entry entry) {
         for (var at = entry; at.cause() != Trace.NO_CAUSE; ) {
             at = trace.get(at.cause());
             switch (at.what()) {
                 case FaultInjected fault -> {
-                    return Optional.of(Strike.of(fault));
+                    return Optional.of(InjectionId.of(fault));
                 }
                 case FaultTookEffect fault -> {
-                    return Optional.of(Strike.of(fault));
+                    return Optional.of(InjectionId.of(fault));
                 }
                 case NodeCrashed _,
                         NodeStopped _,
@@ -231,7 +231,7 @@ public record Coverage(SortedMap<String, SortedMap<String, Long>> runs) {
         }
 
         boolean isStop() {
-            return Impact.STOP.isCausedBy(fault);
+            return ImpactCategory.STOP.isCausedBy(fault);
         }
 
         /// Whether it is by this that a node with these partitions has stopped, which it does when

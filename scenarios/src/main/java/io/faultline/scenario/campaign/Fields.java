@@ -1,8 +1,8 @@
 package io.faultline.scenario.campaign;
 
 import io.faultline.kernel.SimTime;
-import io.faultline.model.Changed;
 import io.faultline.model.Kind;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.report.json.Json;
 
@@ -82,7 +82,8 @@ public record Fields(SequencedMap<String, Object> values) {
 
     /// A record whose components have these values. What is missing has to be optional.
     public <R extends Record> R as(Class<R> type) {
-        return Changed.of(type, Arrays.stream(type.getRecordComponents()).map(this::of).toArray());
+        return RecordCopier.of(
+                type, Arrays.stream(type.getRecordComponents()).map(this::of).toArray());
     }
 
     private Object of(RecordComponent component) {

@@ -39,7 +39,7 @@ public final class RunLog implements AutoCloseable {
     private final LongSupplier nanoTime;
     private final Map<Key, Long> offsets = new HashMap<>();
     private final Set<Key> provisional = new HashSet<>(); // of the records that it was opened with
-    private Optional<FolderLock> folder = Optional.empty();
+    private Optional<DirectoryLock> folder = Optional.empty();
     private long end;
     private long forced;
 
@@ -76,7 +76,7 @@ public final class RunLog implements AutoCloseable {
         var log = new RunLog(file, channel, nanoTime);
         try {
             if (channel.tryLock() == null) {
-                throw new FolderLock.InUse(file.toAbsolutePath().getParent());
+                throw new DirectoryLock.InUse(file.toAbsolutePath().getParent());
             }
             log.index();
             WholeFile.forceFolder(file.toAbsolutePath().getParent());
@@ -88,7 +88,7 @@ public final class RunLog implements AutoCloseable {
     }
 
     /// Has it keep a folder as long as it is open.
-    public RunLog with(FolderLock lock) {
+    public RunLog with(DirectoryLock lock) {
         folder = Optional.of(lock);
         return this;
     }

@@ -2,7 +2,7 @@ package io.faultline.scenario.campaign;
 
 import io.faultline.kernel.Outcome;
 import io.faultline.kernel.SimTime;
-import io.faultline.model.Changed;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.observation.Observed.FaultTookEffect;
 import io.faultline.report.impact.Impact;
 import io.faultline.report.json.RecordJson;
@@ -208,7 +208,7 @@ public record RunRecord(
 
     /// The same with what a guided search learns from the run.
     RunRecord with(Feedback feedback) {
-        return Changed.in(
+        return RecordCopier.in(
                 this,
                 "guidance",
                 guidance.map(it -> new Guidance(it.settings(), Optional.of(feedback))));
@@ -244,7 +244,7 @@ public record RunRecord(
         var findings = new LinkedHashMap<String, String>();
         findings.put("repeatable", sentence);
         findings.putAll(this.findings);
-        return Changed.in(
+        return RecordCopier.in(
                 this,
                 "exitCode",
                 NOT_REPEATABLE,

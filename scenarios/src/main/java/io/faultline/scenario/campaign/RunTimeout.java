@@ -1,7 +1,7 @@
 package io.faultline.scenario.campaign;
 
 import io.faultline.scenario.Run;
-import io.faultline.scenario.worker.Running;
+import io.faultline.scenario.worker.SimulationHandle;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -20,7 +20,7 @@ final class RunTimeout implements Run.Watcher, AutoCloseable {
 
     /// Restarts the timer, so a run that is retried in another JVM gets the full limit again.
     @Override
-    public void runs(Running simulation) {
+    public void runs(SimulationHandle simulation) {
         close();
         expired = new CompletableFuture<>();
         expired.completeOnTimeout(true, limit.toNanos(), TimeUnit.NANOSECONDS)

@@ -1,6 +1,6 @@
 package io.faultline.scenario.campaign;
 
-import io.faultline.model.Changed;
+import io.faultline.model.RecordCopier;
 import io.faultline.report.json.JsonObject;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
@@ -39,7 +39,7 @@ public record SearchAssertions(SortedMap<String, Long> runs) {
     Run defer(Run run) {
         var judgements = run.result().verdict().judgements().stream().map(this::defer).toList();
         return new Run(
-                Changed.in(
+                RecordCopier.in(
                         run.result(),
                         "verdict",
                         new Verdict(judgements, run.result().verdict().notes())),

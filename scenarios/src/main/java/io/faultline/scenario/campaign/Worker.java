@@ -2,7 +2,7 @@ package io.faultline.scenario.campaign;
 
 import io.faultline.kernel.Agenda;
 import io.faultline.kernel.Outcome;
-import io.faultline.model.Changed;
+import io.faultline.model.RecordCopier;
 import io.faultline.report.verdict.CheckKind;
 import io.faultline.scenario.Judge;
 import io.faultline.scenario.Run;
@@ -10,11 +10,11 @@ import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.Source;
-import io.faultline.scenario.execution.Runner;
+import io.faultline.scenario.execution.SimulationRunner;
 import io.faultline.scenario.guidance.Feedback;
 import io.faultline.scenario.program.OwnCode;
 import io.faultline.scenario.program.PreparedPrograms;
-import io.faultline.scenario.worker.Running;
+import io.faultline.scenario.worker.SimulationHandle;
 
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -49,7 +49,7 @@ public final class Worker {
     private final Map<List<String>, ClassLoader> loaders = new ConcurrentHashMap<>();
     private final Map<Source, Scenario> scenarios = new Latest();
     private final ReadWriteLock company = new ReentrantReadWriteLock();
-    private final Set<Running> running = ConcurrentHashMap.newKeySet();
+    private final Set<SimulationHandle> running = ConcurrentHashMap.newKeySet();
     private final FreshRerun fresh = new FreshRerun();
     private volatile boolean interrupted;
     private volatile BiConsumer<RunRecord, Run> viewer = (_, _) -> {};
@@ -72,14 +72,14 @@ public final class Worker {
     /// Registers a running simulation so that the worker can interrupt it.
     private final class Hold implements Run.Watcher {
         private final Run.Watcher further;
-        private Running simulation;
+        private SimulationHandle simulation;
 
         Hold(Run.Watcher further) {
             this.further = further;
         }
 
         @Override
-        public void runs(Running begun) {
+        public void runs(SimulationHandle begun) {
             end(); // of an attempt in another JVM
             simulation = begun;
             running.add(begun);
@@ -128,7 +128,7 @@ public final class Worker {
             return first;
         }
         var failure = first.get();
-        return Runner.of(scenario(task))
+        return SimulationRunner.of(scenario(task))
                 .isolated(options(task))
                 .map(options -> again(task, options).map(rerun -> fresh.compare(failure, rerun)))
                 .orElse(first);
@@ -174,7 +174,7 @@ public final class Worker {
                 plain.signature().isClean() || plain.isViolation()
                         ? judged.result().logProfile()
                         : Optional.empty();
-        var record = Changed.in(plain, "assertions", assertions, "log", log);
+        var record = RecordCopier.in(plain, "assertions", assertions, "log", log);
         var trace = run.result().trace();
         return task.guided().isEmpty() || record.isProvisional()
                 ? record
@@ -192,7 +192,7 @@ public final class Worker {
     /// Like [#make(Task, Function)], for a scenario whose classes this thread can already load.
     public <T> Optional<T> make(
             Scenario scenario, Run.Options options, Function<Run, T> reduction) {
-        boolean isAlone = threads == 1 || !Runner.of(scenario).sharesHeap();
+        boolean isAlone = threads == 1 || !SimulationRunner.of(scenario).sharesHeap();
         var first = make(scenario, options, reduction, isAlone, company.readLock());
         return first.lackedMemory()
                 ? make(scenario, options, reduction, true, company.writeLock()).kept()
@@ -226,7 +226,7 @@ public final class Worker {
     /// Aborts the runs in progress and starts no more. May be called from any thread.
     public void interrupt() {
         interrupted = true;
-        running.forEach(Running::interrupt);
+        running.forEach(SimulationHandle::interrupt);
     }
 
     public boolean isInterrupted() {

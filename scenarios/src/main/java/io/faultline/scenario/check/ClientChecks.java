@@ -14,7 +14,7 @@ import java.time.Duration;
 /// Validates the `clients` section of a scenario: client names and target hosts must fit the
 /// programs, JSONPath selectors must parse, driver libraries must be available, and the verify
 /// phase must be long enough for the final reads.
-final class ClientChecks extends Checks {
+final class ClientChecks extends ScenarioValidator {
 
     private static final Duration SHORTEST_VERIFY = Duration.ofSeconds(1);
 

@@ -25,7 +25,7 @@ import java.util.Optional;
 
 /// Validates the data settings of a scenario: the buckets and keys that it refers to must exist,
 /// and its migration, failover and replication settings must not conflict.
-final class DataChecks extends Checks {
+final class DataChecks extends ScenarioValidator {
 
     /// How long a replica may be missing by default.
     private static final Duration REBUILT_AFTER = Duration.ofMinutes(1);

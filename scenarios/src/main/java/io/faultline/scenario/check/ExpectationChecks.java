@@ -26,7 +26,7 @@ import java.util.Set;
 
 /// Validates the `expect` section of a scenario: every invariant, guarantee, milestone and goal
 /// must have a known name, and must be observable with the scenario's settings.
-final class ExpectationChecks extends Checks {
+final class ExpectationChecks extends ScenarioValidator {
 
     private static final Set<Class<?>> OF_MESSAGES =
             Set.of(Observed.MessageDelivered.class, Observed.MessageDropped.class);

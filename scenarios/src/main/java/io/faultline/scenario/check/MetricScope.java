@@ -33,7 +33,7 @@ public final class MetricScope {
         if (ofPrograms
                 && metric instanceof Metrics
                 && !available.contains(metric)
-                && !ActorsAlone.isMeasured(metric.key())) {
+                && !ShardlessChecks.isMeasured(metric.key())) {
             return Optional.of(
                     "'%s' is not measured for programs; use one of %s"
                             .formatted(

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /// Validates the `programs` section of a scenario: each program's code, libraries and agents must
 /// be available, and the versions, roles and hosts that faults and expectations name must exist.
-final class ProgramChecks extends Checks {
+final class ProgramChecks extends ScenarioValidator {
 
     ProgramChecks(Bindings bindings, Problems problems) {
         super(bindings, problems);

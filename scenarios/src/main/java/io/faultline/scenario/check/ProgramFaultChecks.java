@@ -10,7 +10,7 @@ import io.faultline.scenario.format.Problems;
 
 /// Validates that socket and DNS faults appear only in scenarios with real programs. The built-in
 /// model has no connections or addresses, so these faults would have no effect there.
-final class ProgramFaultChecks extends Checks {
+final class ProgramFaultChecks extends ScenarioValidator {
 
     ProgramFaultChecks(Bindings bindings, Problems problems) {
         super(bindings, problems);

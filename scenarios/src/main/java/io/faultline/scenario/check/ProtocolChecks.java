@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 
 /// Validates that the parts of a scenario's `protocol` section are compatible with each other and
 /// with the script: failure detection, leadership, membership views, fault handlers and peers.
-final class ProtocolChecks extends Checks {
+final class ProtocolChecks extends ScenarioValidator {
 
     ProtocolChecks(Bindings bindings, Problems problems) {
         super(bindings, problems);

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /// references and consistency between the sections of a scenario file.
 ///
 /// It works on partially parsed files too, so these errors are reported together with parse errors.
-public final class ScenarioChecks extends Checks {
+public final class ScenarioChecks extends ScenarioValidator {
 
     private final Vocabulary vocabulary;
 
@@ -34,8 +34,8 @@ public final class ScenarioChecks extends Checks {
                         new ExpectationChecks(bindings, vocabulary, problems),
                         new ThresholdChecks(bindings, vocabulary, problems),
                         new DataChecks(bindings, problems))
-                .forEach(Checks::check);
-        new ActorsAlone(bindings, vocabulary, problems).check();
+                .forEach(ScenarioValidator::check);
+        new ShardlessChecks(bindings, vocabulary, problems).check();
     }
 
     private void checkVersion() {

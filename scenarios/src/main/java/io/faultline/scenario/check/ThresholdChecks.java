@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /// Validates the `thresholds` section of a scenario: each metric must exist for this kind of
 /// system, its tag filters (as in `{during:chaos}`) must be valid, and its conditions must parse.
-final class ThresholdChecks extends Checks {
+final class ThresholdChecks extends ScenarioValidator {
 
     private static final int MOST_PARTITIONS = 1_000_000;
 

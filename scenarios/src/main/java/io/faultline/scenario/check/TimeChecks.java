@@ -23,7 +23,7 @@ import java.util.Optional;
 
 /// Validates the times in a scenario: scheduled events must fall within the run, faults must begin
 /// before the chaos phase ends, and durations and repetition counts must stay within limits.
-final class TimeChecks extends Checks {
+final class TimeChecks extends ScenarioValidator {
 
     private static final int MOST_STRIKES = 1_000_000;
 

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /// Validates that every shard, node, region, zone and rack that a scenario names exists in its
 /// topology, and that its fault budget allows at least one shard to be unavailable.
-final class TopologyChecks extends Checks {
+final class TopologyChecks extends ScenarioValidator {
 
     TopologyChecks(Bindings bindings, Problems problems) {
         super(bindings, problems);

@@ -4,12 +4,12 @@ import io.faultline.report.WholeFile;
 import io.faultline.report.metric.Metric;
 import io.faultline.report.text.Quantity;
 import io.faultline.scenario.Scenario;
-import io.faultline.scenario.calibrate.BetterFit;
-import io.faultline.scenario.calibrate.Fit;
 import io.faultline.scenario.calibrate.FitReport;
-import io.faultline.scenario.calibrate.Prediction;
-import io.faultline.scenario.format.Inputs;
-import io.faultline.scenario.format.Measured;
+import io.faultline.scenario.calibrate.GoodnessOfFit;
+import io.faultline.scenario.calibrate.LatencyPredictor;
+import io.faultline.scenario.calibrate.TimeoutSuggestion;
+import io.faultline.scenario.format.DataFiles;
+import io.faultline.scenario.format.EmpiricalDistributionReader;
 import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
 
@@ -105,26 +105,26 @@ final class CalibrateCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (runs < 1) {
-            throw new Misuse("--runs must be at least 1; got " + runs);
+            throw new UsageException("--runs must be at least 1; got " + runs);
         }
         var written = source.written();
         var what = Optional.ofNullable(metric).orElseGet(() -> metric(written.scenario()));
-        var prediction = new Prediction(jobs.engine(), what);
+        var prediction = new LatencyPredictor(jobs.engine(), what);
         double[] times;
         double[] predicted;
         try {
             times = times();
-            if (times.length < Fit.FEWEST) {
-                throw new Misuse(
+            if (times.length < GoodnessOfFit.FEWEST) {
+                throw new UsageException(
                         "%s has %s; a comparison of distributions needs at least %s"
                                 .formatted(
                                         measured,
                                         Quantity.count(times.length, "sample"),
-                                        Fit.FEWEST));
+                                        GoodnessOfFit.FEWEST));
             }
             predicted = prediction.times(written.scenario(), runs);
         } catch (IllegalArgumentException e) {
-            throw new Misuse(e);
+            throw new UsageException(e);
         }
         var out = spec.commandLine().getOut();
         if (predicted.length == 0) {
@@ -134,21 +134,21 @@ final class CalibrateCommand implements Callable<Integer> {
                                     written.scenario().name(), Quantity.count(runs, "run"), what));
             return Exit.NOTHING;
         }
-        if (predicted.length < Fit.FEWEST) {
+        if (predicted.length < GoodnessOfFit.FEWEST) {
             out.println(
                     "%s: %s produced only one %s sample, but a comparison needs %s; increase --runs"
                             .formatted(
                                     written.scenario().name(),
                                     Quantity.count(runs, "run"),
                                     what,
-                                    Fit.FEWEST));
+                                    GoodnessOfFit.FEWEST));
             return Exit.NOTHING;
         }
-        var fit = new Fit(times, predicted);
+        var fit = new GoodnessOfFit(times, predicted);
         var explanations =
                 fit.isChance()
-                        ? List.<BetterFit>of()
-                        : BetterFit.find(
+                        ? List.<TimeoutSuggestion>of()
+                        : TimeoutSuggestion.find(
                                 written,
                                 fit,
                                 sets -> source.read(source.source(), sets),
@@ -177,7 +177,7 @@ final class CalibrateCommand implements Callable<Integer> {
         var place = Place.whole("--measured");
         var err = spec.commandLine().getErr();
         var inputs =
-                new Inputs(
+                new DataFiles(
                         Optional.of(Path.of("")),
                         problems,
                         remark -> err.println("faultline: " + remark));
@@ -185,11 +185,11 @@ final class CalibrateCommand implements Callable<Integer> {
         Optional.ofNullable(column).ifPresent(name -> options.put("column", name));
         Optional.ofNullable(unit).ifPresent(name -> options.put("unit", name));
         try {
-            return new Measured(inputs, problems)
+            return new EmpiricalDistributionReader(inputs, problems)
                     .times(place, measured, Optional.ofNullable(rows), options)
-                    .orElseThrow(() -> new Misuse(problems.sorted().getFirst().message()));
+                    .orElseThrow(() -> new UsageException(problems.sorted().getFirst().message()));
         } catch (IllegalArgumentException e) {
-            throw new Misuse(asOptions(e.getMessage()));
+            throw new UsageException(asOptions(e.getMessage()));
         }
     }
 

@@ -3,10 +3,10 @@ package io.faultline.scenario.cli;
 import io.faultline.report.text.ShellWords;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.campaign.Campaign;
-import io.faultline.scenario.campaign.LostEngine;
+import io.faultline.scenario.campaign.EngineLostException;
 import io.faultline.scenario.campaign.RunLog;
-import io.faultline.scenario.store.CampaignFolder;
-import io.faultline.scenario.store.UnfinishedPage;
+import io.faultline.scenario.store.CampaignDirectory;
+import io.faultline.scenario.store.InterimReportWriter;
 
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -39,12 +39,12 @@ final class CampaignOptions {
                     "Resumes the ${COMMAND-NAME} in this directory, optionally with more seeds.")
     private Path resume;
 
-    @Mixin private OtherVersions others;
+    @Mixin private VersionGuard others;
 
     @Spec(Target.MIXEE)
     private CommandSpec spec;
 
-    private SameBuild build;
+    private BuildGuard build;
     private volatile Ticker current;
 
     /// Writes the result files of a campaign.
@@ -67,15 +67,15 @@ final class CampaignOptions {
 
     /// Records the current build of the user's code. Must be called before the campaign is opened.
     void isOf(List<Scenario> scenarios) {
-        build = new SameBuild(scenarios, spec.commandLine().getErr());
+        build = new BuildGuard(scenarios, spec.commandLine().getErr());
     }
 
     /// Returns the results directory.
     ///
     /// @param scenario the name of the scenario
-    CampaignFolder folder(CampaignFolder.Kind kind, String scenario) {
+    CampaignDirectory folder(CampaignDirectory.Kind kind, String scenario) {
         if (resume != null && out != null) {
-            throw new Misuse(
+            throw new UsageException(
                     "--out must not be combined with --resume, which already sets the output"
                             + " directory");
         }
@@ -83,13 +83,13 @@ final class CampaignOptions {
                 Optional.ofNullable(resume)
                         .or(() -> Optional.ofNullable(out))
                         .orElseGet(() -> Results.folder(scenario, kind.toString()));
-        return new CampaignFolder(path, kind);
+        return new CampaignDirectory(path, kind);
     }
 
     /// Starts or resumes the campaign's log.
     ///
     /// @param plan everything that the runs depend on, except their seeds
-    RunLog open(CampaignFolder folder, String plan) throws IOException {
+    RunLog open(CampaignDirectory folder, String plan) throws IOException {
         try {
             if (resume != null) {
                 check(folder, plan);
@@ -98,18 +98,18 @@ final class CampaignOptions {
             build.store(folder.path());
             return log;
         } catch (IllegalArgumentException e) {
-            throw new Misuse(e);
+            throw new UsageException(e);
         }
     }
 
     /// Checks that a directory's runs match this plan, version and build before they are reused.
-    void check(CampaignFolder folder, String plan) throws IOException {
-        if (CampaignFolder.isOne(folder.path())) {
+    void check(CampaignDirectory folder, String plan) throws IOException {
+        if (CampaignDirectory.isOne(folder.path())) {
             others.check(folder.path(), folder.madeBy(), build.hasPrograms());
             try {
                 folder.check(plan);
             } catch (IllegalArgumentException e) {
-                throw new Misuse(e);
+                throw new UsageException(e);
             }
             build.check(folder.path());
         }
@@ -122,7 +122,7 @@ final class CampaignOptions {
     /// @return the exit code
     int run(
             Campaign campaign,
-            CampaignFolder folder,
+            CampaignDirectory folder,
             ProgressOptions progress,
             Supplier<HowFar> howFar,
             UnaryOperator<String> draft,
@@ -131,9 +131,9 @@ final class CampaignOptions {
         var err = spec.commandLine().getErr();
         try (var ticker = new Ticker(err, progress.gauge(), howFar, campaign::interrupt)) {
             current = ticker;
-            Optional<LostEngine> lost;
+            Optional<EngineLostException> lost;
             try (var _ =
-                    new UnfinishedPage(
+                    new InterimReportWriter(
                             folder.page(),
                             () -> draft.apply(howFar.get().words()),
                             () -> ticker.remark("partial results: " + folder.page()))) {
@@ -164,11 +164,11 @@ final class CampaignOptions {
     }
 
     /// Executes the runs, and returns the exception if the engine was lost.
-    private static Optional<LostEngine> runs(Campaign campaign) {
+    private static Optional<EngineLostException> runs(Campaign campaign) {
         try {
             campaign.run();
             return Optional.empty();
-        } catch (LostEngine e) {
+        } catch (EngineLostException e) {
             campaign.interrupt();
             return Optional.of(e);
         }

@@ -1,16 +1,16 @@
 package io.faultline.scenario.cli;
 
 import io.faultline.report.text.Quantity;
+import io.faultline.scenario.ParsedScenario;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.Source;
-import io.faultline.scenario.Written;
 import io.faultline.scenario.campaign.Seeds;
 import io.faultline.scenario.preset.PresetOverrides;
 import io.faultline.scenario.program.OwnCode;
 import io.faultline.scenario.sweep.Axis;
 import io.faultline.scenario.sweep.Constraints;
+import io.faultline.scenario.sweep.ParameterSweep;
 import io.faultline.scenario.sweep.Sampler;
-import io.faultline.scenario.sweep.Sweep;
 import io.faultline.scenario.sweep.SystemAxes;
 
 import picocli.CommandLine.Option;
@@ -55,22 +55,24 @@ final class CellOptions {
     ///
     /// @param axes the settings and their values
     /// @param repeat the number of seeds per cell, starting at the scenario's seed
-    Sweep.Plan plan(ScenarioSource source, Scenario scenario, List<Axis> axes, int repeat) {
+    ParameterSweep.Plan plan(
+            ScenarioSource source, Scenario scenario, List<Axis> axes, int repeat) {
         if (repeat < 1) {
-            throw new Misuse("--repeat must be at least 1; got " + repeat);
+            throw new UsageException("--repeat must be at least 1; got " + repeat);
         }
         var text = source.source();
         var plan =
-                Sweep.Plan.of(
+                ParameterSweep.Plan.of(
                         scenario.name(),
                         OwnCode.places(),
                         sampler.points(axes, scenario.seed()),
                         wanted(source, scenario, text, axes),
                         values -> cell(source, scenario, text, values),
                         values -> "./faultline run " + source.arguments(values),
-                        Misuse.ifInvalid(() -> Seeds.from(scenario.seed(), repeat)));
+                        UsageException.ifInvalid(() -> Seeds.from(scenario.seed(), repeat)));
         if (plan.cells().isEmpty()) {
-            throw new Misuse("no cells to run: the constraints exclude all " + plan.leftOut());
+            throw new UsageException(
+                    "no cells to run: the constraints exclude all " + plan.leftOut());
         }
         return plan;
     }
@@ -80,7 +82,7 @@ final class CellOptions {
             ScenarioSource source, Scenario scenario, Source text, Map<String, String> values) {
         var cell = source.read(text, values);
         if (cell.seed() != scenario.seed()) {
-            throw new Misuse(
+            throw new UsageException(
                     "the seed cannot be varied: every cell runs with the same seeds; set their"
                             + " number with --repeat");
         }
@@ -88,8 +90,8 @@ final class CellOptions {
     }
 
     /// Explains why no cell can be run, listing each distinct reason once.
-    static String reasons(Sweep.Plan plan) {
-        var cells = new LinkedHashMap<String, List<Sweep.Cell>>();
+    static String reasons(ParameterSweep.Plan plan) {
+        var cells = new LinkedHashMap<String, List<ParameterSweep.Cell>>();
         for (var cell : plan.cells()) {
             cells.computeIfAbsent(cell.skipped(), _ -> new ArrayList<>()).add(cell);
         }
@@ -121,7 +123,7 @@ final class CellOptions {
     /// @param vary the arguments of `--vary`
     List<Axis> axes(ScenarioSource source, List<String> vary) {
         var written = source.written();
-        return Misuse.ifInvalid(() -> {
+        return UsageException.ifInvalid(() -> {
             var axes = vary.stream().flatMap(text -> axes(source, written, text)).toList();
             long paths =
                     axes.stream()
@@ -139,7 +141,7 @@ final class CellOptions {
         });
     }
 
-    private static Stream<Axis> axes(ScenarioSource source, Written written, String text) {
+    private static Stream<Axis> axes(ScenarioSource source, ParsedScenario written, String text) {
         return text.endsWith(AROUND)
                 ? new SystemAxes(written)
                                 .around(
@@ -167,8 +169,10 @@ final class CellOptions {
     private Predicate<Map<String, String>> wanted(
             ScenarioSource source, Scenario scenario, Source text, List<Axis> axes) {
         var varied = axes.stream().map(Axis::path).toList();
-        var wanted = Misuse.ifInvalid(() -> Constraints.parse(constraints, scenario, varied));
+        var wanted =
+                UsageException.ifInvalid(() -> Constraints.parse(constraints, scenario, varied));
         return values ->
-                Misuse.ifInvalid(() -> wanted.hold(values, () -> source.read(text, values)));
+                UsageException.ifInvalid(
+                        () -> wanted.hold(values, () -> source.read(text, values)));
     }
 }

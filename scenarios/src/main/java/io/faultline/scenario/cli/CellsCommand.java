@@ -1,16 +1,16 @@
 package io.faultline.scenario.cli;
 
 import io.faultline.scenario.Judge;
+import io.faultline.scenario.ParsedScenario;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.Source;
-import io.faultline.scenario.Written;
 import io.faultline.scenario.campaign.Campaign;
 import io.faultline.scenario.campaign.Planner;
 import io.faultline.scenario.campaign.RunLog;
-import io.faultline.scenario.store.CampaignFolder;
+import io.faultline.scenario.store.CampaignDirectory;
 import io.faultline.scenario.sweep.Axis;
-import io.faultline.scenario.sweep.Sweep;
+import io.faultline.scenario.sweep.ParameterSweep;
 import io.faultline.scenario.sweep.SweepReport.Fault;
 
 import picocli.CommandLine.Mixin;
@@ -28,14 +28,14 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /// The base class of commands, such as `tune`, that run a scenario for many cells (combinations of
-/// setting values) with the same seeds. It holds their shared options and drives the [Campaign];
-/// a subclass supplies the planner and the reports.
+/// setting values) with the same seeds. It holds their shared options and drives the [Campaign]; a
+/// subclass supplies the planner and the reports.
 abstract class CellsCommand implements Callable<Integer> {
 
     @Mixin private ScenarioSource source;
     @Mixin private CellOptions cells;
     @Mixin private Jobs jobs;
-    @Mixin private Engines engines;
+    @Mixin private EngineOptions engines;
     @Mixin private ProgressOptions progress;
     @Mixin private CampaignOptions campaigns;
 
@@ -69,7 +69,8 @@ abstract class CellsCommand implements Callable<Integer> {
     /// Writes the possibly partial results of a campaign.
     @FunctionalInterface
     interface Results {
-        CampaignOptions.Written write(Campaign campaign, CampaignFolder folder) throws IOException;
+        CampaignOptions.Written write(Campaign campaign, CampaignDirectory folder)
+                throws IOException;
     }
 
     final Scenario scenario() {
@@ -92,7 +93,7 @@ abstract class CellsCommand implements Callable<Integer> {
     }
 
     /// Parses the scenario with overrides, keeping the source positions of its settings.
-    final Written with(Map<String, String> values) {
+    final ParsedScenario with(Map<String, String> values) {
         return source.written(source.source(), values);
     }
 
@@ -101,7 +102,7 @@ abstract class CellsCommand implements Callable<Integer> {
     }
 
     /// Plans the cells and their seeds. If none can run, prints the reasons and returns empty.
-    final Optional<Sweep.Plan> cells(Scenario scenario, List<Axis> axes, int repeat) {
+    final Optional<ParameterSweep.Plan> cells(Scenario scenario, List<Axis> axes, int repeat) {
         var plan = cells.plan(source, scenario, axes, repeat);
         if (plan.size() == 0) {
             remark(CellOptions.reasons(plan));
@@ -116,10 +117,10 @@ abstract class CellsCommand implements Callable<Integer> {
     /// @param work creates the command-specific parts for the opened log
     /// @return the exit code
     final int run(
-            CampaignFolder.Kind kind,
+            CampaignDirectory.Kind kind,
             Scenario scenario,
-            Sweep.Plan plan,
-            Shards shards,
+            ParameterSweep.Plan plan,
+            SeedShardOptions shards,
             Function<RunLog, Work> work)
             throws IOException {
         if (engines.areElsewhere()) {
@@ -144,7 +145,7 @@ abstract class CellsCommand implements Callable<Integer> {
     }
 
     /// Cells may differ in the jars and files of their programs.
-    private static List<Scenario> scenarios(Sweep.Plan plan) {
+    private static List<Scenario> scenarios(ParameterSweep.Plan plan) {
         return plan.cells().stream()
                 .filter(cell -> cell.skipped().isEmpty())
                 .map(cell -> new Source("cell " + cell.number(), cell.scenario()))

@@ -7,7 +7,7 @@ import io.faultline.scenario.execution.DeterminismCheck;
 import io.faultline.scenario.execution.DeterminismCheck.Divergence;
 import io.faultline.scenario.execution.DeterminismCheck.Happening;
 import io.faultline.scenario.execution.DeterminismCheck.Side;
-import io.faultline.scenario.execution.Runner;
+import io.faultline.scenario.execution.SimulationRunner;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -41,7 +41,7 @@ final class CheckCommand implements Callable<Integer> {
             description =
                     "With --determinism: the random seed, in decimal or hexadecimal (0x…). Default:"
                             + " the scenario's seed.",
-            converter = Values.Seed.class)
+            converter = OptionConverters.Seed.class)
     private Long seed;
 
     @Option(names = "--json", description = "Prints one JSON object.")
@@ -56,7 +56,7 @@ final class CheckCommand implements Callable<Integer> {
             return repeat(seed == null ? scenario : scenario.withSeed(seed));
         }
         if (seed != null) {
-            throw new Misuse(
+            throw new UsageException(
                     "--seed requires --determinism; without it, check does not run the scenario");
         }
         if (json) {
@@ -84,7 +84,7 @@ final class CheckCommand implements Callable<Integer> {
 
     private int repeat(Scenario scenario) {
         var replay = "./faultline run " + source.arguments() + " --seed " + scenario.seed();
-        var repetition = Runner.of(scenario).checkDeterminism(scenario, replay);
+        var repetition = SimulationRunner.of(scenario).checkDeterminism(scenario, replay);
         if (json) {
             print(json(scenario, repetition));
         } else {

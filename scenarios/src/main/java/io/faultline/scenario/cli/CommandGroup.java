@@ -37,7 +37,8 @@ enum CommandGroup {
                             new Column(width - NAME_WIDTH, 0, Overflow.WRAP));
             for (var name : group.commands) {
                 var command = help.subcommands().get(name);
-                table.addRowValues(command.commandNamesText(", "), help.ansi().text(summary(command)));
+                table.addRowValues(
+                        command.commandNamesText(", "), help.ansi().text(summary(command)));
             }
             list.append(help.createHeading("%n%s:%n", group.title)).append(table);
         }

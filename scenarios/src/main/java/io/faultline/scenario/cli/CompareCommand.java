@@ -2,8 +2,8 @@ package io.faultline.scenario.cli;
 
 import io.faultline.report.WholeFile;
 import io.faultline.scenario.compare.ChangeCondition;
+import io.faultline.scenario.compare.ComparedMetric;
 import io.faultline.scenario.compare.Comparison;
-import io.faultline.scenario.compare.Figure;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -82,7 +82,7 @@ final class CompareCommand implements Callable<Integer> {
                             base,
                             changed,
                             conditions.stream().map(ChangeCondition::parse).toList(),
-                            figures.stream().map(Figure::new).toList());
+                            figures.stream().map(ComparedMetric::new).toList());
             if (page != null) {
                 WholeFile.write(page, comparison.html());
             }
@@ -91,7 +91,7 @@ final class CompareCommand implements Callable<Integer> {
                     .print(json ? comparison.json(Version.text()) : comparison.text());
             return comparison.exitCode();
         } catch (IllegalArgumentException e) {
-            throw new Misuse(e);
+            throw new UsageException(e);
         }
     }
 }

@@ -34,7 +34,7 @@ final class DebugOptions {
             names = "--at",
             paramLabel = "TIME",
             description = "The virtual time at which --debug stops. Default: the start of the run.",
-            converter = Values.Length.class)
+            converter = OptionConverters.Length.class)
     private Duration at;
 
     @Option(
@@ -49,7 +49,7 @@ final class DebugOptions {
             description =
                     "Prints the stacks of all threads of all hosts at this virtual time, and events"
                             + " only with --from or --to. May be repeated.",
-            converter = Values.Length.class)
+            converter = OptionConverters.Length.class)
     private List<Duration> dumpsAt = new ArrayList<>();
 
     /// A replay and its thread dumps.
@@ -93,23 +93,23 @@ final class DebugOptions {
 
     private void check(Scenario scenario) {
         if (!debug && at != null) {
-            throw new Misuse(
+            throw new UsageException(
                     "--at must be used with --debug; use --dump-at for stacks, or --from for"
                             + " events");
         }
         if (!debug && port != null) {
-            throw new Misuse("--debug-port must be used with --debug");
+            throw new UsageException("--debug-port must be used with --debug");
         }
         if (port != null && (port < 0 || port > LAST_PORT)) {
-            throw new Misuse("--debug-port must be between 0 and 65535; got " + port);
+            throw new UsageException("--debug-port must be between 0 and 65535; got " + port);
         }
         if ((debug || hasDumps()) && !Inspection.isPossible(scenario)) {
-            throw new Misuse(
+            throw new UsageException(
                     "%s requires programs, but %s is a model and has no threads; use --from, --to and --step to follow its events"
                             .formatted(debug ? "--debug" : "--dump-at", scenario.name()));
         }
         if (debug && !DebugServer.isAvailable()) {
-            throw new Misuse(
+            throw new UsageException(
                     "--debug requires the module jdk.jdwp.agent, which this Java runtime lacks; set"
                             + " FAULTLINE_JAVA_HOME to a full JDK");
         }
@@ -120,7 +120,7 @@ final class DebugOptions {
     private static void checkTime(String option, SimTime time, Scenario scenario) {
         var end = scenario.latestEnd();
         if (time.isAfter(end)) {
-            throw new Misuse(
+            throw new UsageException(
                     "%s must not be later than the end of the run, %s; got %s"
                             .formatted(option, end, time));
         }
@@ -144,7 +144,7 @@ final class DebugOptions {
                         err.println("attach your IDE to this address, or: jdb -attach " + address);
                     });
         } catch (IOException e) {
-            throw new Misuse(
+            throw new UsageException(
                     "cannot listen for a debugger on port %s: %s; choose another port with --debug-port"
                             .formatted(chosen, e.getMessage()));
         }

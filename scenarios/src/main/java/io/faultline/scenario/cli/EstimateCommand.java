@@ -6,11 +6,11 @@ import io.faultline.report.text.Quantity;
 import io.faultline.report.text.ShellWords;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.campaign.Confidence;
-import io.faultline.scenario.estimate.Ascents;
-import io.faultline.scenario.estimate.Estimate;
 import io.faultline.scenario.estimate.EstimatePage;
-import io.faultline.scenario.estimate.Peril;
-import io.faultline.scenario.store.UnfinishedPage;
+import io.faultline.scenario.estimate.RareEvent;
+import io.faultline.scenario.estimate.RareEventEstimate;
+import io.faultline.scenario.estimate.SplittingLog;
+import io.faultline.scenario.store.InterimReportWriter;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -45,7 +45,7 @@ final class EstimateCommand implements Callable<Integer> {
 
     @Mixin private ProgressOptions progress;
 
-    @Mixin private OtherVersions others;
+    @Mixin private VersionGuard others;
 
     @Option(
             names = "--event",
@@ -102,7 +102,7 @@ final class EstimateCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         var scenario = source.read();
-        Estimate found;
+        RareEventEstimate found;
         try {
             found = estimate(scenario);
         } catch (CancellationException _) {
@@ -124,18 +124,18 @@ final class EstimateCommand implements Callable<Integer> {
         return found.probability() > 0 ? Exit.OK : Exit.NOTHING;
     }
 
-    private Estimate estimate(Scenario scenario) throws IOException {
+    private RareEventEstimate estimate(Scenario scenario) throws IOException {
         if (runs < 1 || repeat < 1 || (long) runs * repeat > Integer.MAX_VALUE) {
-            throw new Misuse(
+            throw new UsageException(
                     "--runs and --repeat must be at least 1; got " + runs + " and " + repeat);
         }
         if (resume != null && out != null) {
-            throw new Misuse(
+            throw new UsageException(
                     "--out must not be combined with --resume, which already sets the output"
                             + " directory");
         }
         try {
-            var peril = Peril.of(event, scenario);
+            var peril = RareEvent.of(event, scenario);
             try (var made = earlier(scenario, peril)) {
                 var found = estimate(scenario, peril, made);
                 write(page(scenario, Optional.of(found), true), scenario);
@@ -147,7 +147,7 @@ final class EstimateCommand implements Callable<Integer> {
             while (cause.getCause() != null) {
                 cause = cause.getCause();
             }
-            throw new Misuse(cause.getMessage());
+            throw new UsageException(cause.getMessage());
         }
     }
 
@@ -159,7 +159,8 @@ final class EstimateCommand implements Callable<Integer> {
         WholeFile.write(file(scenario), page.html(Optional.empty()));
     }
 
-    private EstimatePage page(Scenario scenario, Optional<Estimate> found, boolean isComplete) {
+    private EstimatePage page(
+            Scenario scenario, Optional<RareEventEstimate> found, boolean isComplete) {
         var command =
                 "./faultline estimate %s --event %s --runs %s --repeat %s%s"
                         .formatted(
@@ -173,16 +174,17 @@ final class EstimateCommand implements Callable<Integer> {
                 .orElseGet(() -> Results.folder(scenario.name(), "estimate"));
     }
 
-    private Ascents earlier(Scenario scenario, Peril peril) throws IOException {
+    private SplittingLog earlier(Scenario scenario, RareEvent peril) throws IOException {
         int split = plain ? 0 : runs;
         if (resume == null) {
-            return Ascents.begin(folder(scenario), scenario, peril, split, Version.text());
+            return SplittingLog.begin(folder(scenario), scenario, peril, split, Version.text());
         }
-        others.check(resume, Ascents.madeBy(resume));
-        return Ascents.resume(resume, scenario, peril, split, Version.text());
+        others.check(resume, SplittingLog.madeBy(resume));
+        return SplittingLog.resume(resume, scenario, peril, split, Version.text());
     }
 
-    private Estimate estimate(Scenario scenario, Peril peril, Ascents log) throws IOException {
+    private RareEventEstimate estimate(Scenario scenario, RareEvent peril, SplittingLog log)
+            throws IOException {
         var made = new AtomicLong();
         var interrupted = new AtomicBoolean();
         Runnable count =
@@ -205,24 +207,26 @@ final class EstimateCommand implements Callable<Integer> {
     }
 
     /// Runs the estimate while keeping an interim HTML report up to date.
-    private Estimate estimate(
+    private RareEventEstimate estimate(
             Scenario scenario,
-            Peril peril,
-            Ascents log,
+            RareEvent peril,
+            SplittingLog log,
             Runnable count,
             Supplier<String> howFar,
             Ticker ticker)
             throws IOException {
         Supplier<EstimatePage> soFar =
-                () -> page(scenario, Estimate.soFar(peril, log, plain), false);
+                () -> page(scenario, RareEventEstimate.soFar(peril, log, plain), false);
         try (var _ =
-                new UnfinishedPage(
+                new InterimReportWriter(
                         file(scenario),
                         () -> soFar.get().html(Optional.of(howFar.get())),
                         () -> ticker.remark("partial results: " + file(scenario)))) {
             return plain
-                    ? Estimate.plain(scenario, peril, runs * repeat, Optional.of(log), count)
-                    : Estimate.splitting(scenario, peril, runs, repeat, Optional.of(log), count);
+                    ? RareEventEstimate.plain(
+                            scenario, peril, runs * repeat, Optional.of(log), count)
+                    : RareEventEstimate.splitting(
+                            scenario, peril, runs, repeat, Optional.of(log), count);
         } catch (CancellationException e) {
             write(soFar.get(), scenario);
             throw e;
@@ -237,7 +241,7 @@ final class EstimateCommand implements Callable<Integer> {
                 "{\"runs\":" + made + ",\"of\":" + of + "}");
     }
 
-    private static void print(Scenario scenario, Estimate found, PrintWriter out) {
+    private static void print(Scenario scenario, RareEventEstimate found, PrintWriter out) {
         var made = Quantity.count(found.runs(), "run");
         if (found.probability() == 0) {
             out.println(
@@ -278,16 +282,16 @@ final class EstimateCommand implements Callable<Integer> {
                                     Quantity.count(step.runs(), "run")));
         }
         boolean isCertain = found.probability() == 0 || found.probability() == 1;
-        if (isCertain && Estimate.isOneRun(scenario)) {
+        if (isCertain && RareEventEstimate.isOneRun(scenario)) {
             out.println(
                     "    %s runs with other seeds were identical to the nanosecond: the scenario does not depend on the seed"
-                            .formatted(Estimate.FEW));
+                            .formatted(RareEventEstimate.FEW));
         } else if (found.probability() == 0) {
             out.println("    increase --runs to keep looking");
         }
     }
 
-    private static String json(Scenario scenario, Estimate found) {
+    private static String json(Scenario scenario, RareEventEstimate found) {
         return new JsonObject()
                 .with("scenario", scenario.name())
                 .with("event", found.peril().name())

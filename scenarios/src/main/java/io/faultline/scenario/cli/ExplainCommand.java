@@ -80,7 +80,7 @@ final class ExplainCommand implements Callable<Integer> {
                     "Failures of one shard in two runs count as the same failure if they are at"
                             + " most this far apart. Default: the time that the system may take to"
                             + " stabilise.",
-            converter = Values.Length.class)
+            converter = OptionConverters.Length.class)
     private Duration window;
 
     @Option(
@@ -106,7 +106,7 @@ final class ExplainCommand implements Callable<Integer> {
             paramLabel = "TIME",
             defaultValue = "2m",
             description = "Starts no new runs after this time. Default: 2m.",
-            converter = Values.TimeBudget.class)
+            converter = OptionConverters.TimeBudget.class)
     private Duration budget;
 
     @Option(
@@ -195,16 +195,16 @@ final class ExplainCommand implements Callable<Integer> {
 
     private void check() {
         if (rolls < 1) {
-            throw new Misuse("--rolls must be at least 1; got " + rolls);
+            throw new UsageException("--rolls must be at least 1; got " + rolls);
         }
         if (pairs < 0) {
-            throw new Misuse("--pairs must be at least 0; got " + pairs);
+            throw new UsageException("--pairs must be at least 0; got " + pairs);
         }
         if (lines < FEWEST_LINES) {
-            throw new Misuse("--lines must be at least " + FEWEST_LINES + "; got " + lines);
+            throw new UsageException("--lines must be at least " + FEWEST_LINES + "; got " + lines);
         }
         if (window != null && !window.isPositive()) {
-            throw new Misuse("--window must be greater than 0");
+            throw new UsageException("--window must be greater than 0");
         }
     }
 

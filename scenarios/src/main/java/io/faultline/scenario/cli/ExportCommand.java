@@ -2,7 +2,7 @@ package io.faultline.scenario.cli;
 
 import io.faultline.report.WholeFile;
 import io.faultline.scenario.ScenarioException;
-import io.faultline.scenario.export.Format;
+import io.faultline.scenario.export.ExportFormat;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -38,7 +38,7 @@ final class ExportCommand implements Callable<Integer> {
             required = true,
             paramLabel = "perfetto|prometheus|openmetrics|csv",
             description = "The output format.")
-    private Format format;
+    private ExportFormat format;
 
     @Option(
             names = "--out",

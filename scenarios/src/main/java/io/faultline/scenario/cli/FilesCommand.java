@@ -55,7 +55,7 @@ final class FilesCommand implements Callable<Integer> {
             description =
                     "Copies the files as the program saw them just before this virtual time,"
                             + " including unsynced data.",
-            converter = Values.Length.class)
+            converter = OptionConverters.Length.class)
     private Duration at;
 
     @Option(
@@ -98,13 +98,14 @@ final class FilesCommand implements Callable<Integer> {
 
     private void checkOptions() throws IOException {
         if (at == null == (crash == null)) {
-            throw new Misuse("give either --at TIME or --crash N");
+            throw new UsageException("give either --at TIME or --crash N");
         }
         if (crash != null && crash < 1) {
-            throw new Misuse("--crash counts from 1; got " + crash);
+            throw new UsageException("--crash counts from 1; got " + crash);
         }
         if (directory != null && Files.isDirectory(directory) && !entries(directory).isEmpty()) {
-            throw new Misuse(directory + " is not empty; choose another directory with --out");
+            throw new UsageException(
+                    directory + " is not empty; choose another directory with --out");
         }
     }
 
@@ -112,18 +113,18 @@ final class FilesCommand implements Callable<Integer> {
         var hosts =
                 scenario.programs()
                         .orElseThrow(() ->
-                                new Misuse(
+                                new UsageException(
                                         "only programs have files, but %s has no 'programs'"
                                                 .formatted(scenario.name())))
                         .hosts();
         if (!hosts.contains(host)) {
-            throw new Misuse(
+            throw new UsageException(
                     "no program runs on a host '%s'%s"
                             .formatted(Printable.of(host), Names.known(host, hosts)));
         }
         var end = scenario.latestEnd();
         if (at != null && SimTime.of(at).isAfter(end)) {
-            throw new Misuse(
+            throw new UsageException(
                     "--at must not be later than the end of the run, %s; got %s"
                             .formatted(end, SimTime.of(at)));
         }
@@ -161,7 +162,7 @@ final class FilesCommand implements Callable<Integer> {
         if (crash != null) {
             out.print(HostLogs.text(loss(run)));
         } else if (!Files.exists(part, LinkOption.NOFOLLOW_LINKS)) {
-            throw new Misuse(
+            throw new UsageException(
                     "the run ended at %s, before it reached --at %s"
                             .formatted(run.result().outcome().clock(), SimTime.of(at)));
         }
@@ -176,7 +177,7 @@ final class FilesCommand implements Callable<Integer> {
         var losses =
                 run.remains().diskLosses().stream().filter(it -> it.host().equals(host)).toList();
         if (crash > losses.size()) {
-            throw new Misuse(
+            throw new UsageException(
                     "%s had %s in this run; got --crash %s. A kill or stop discards nothing: use --at"
                             .formatted(
                                     host, Quantity.count(losses.size(), "power failure"), crash));

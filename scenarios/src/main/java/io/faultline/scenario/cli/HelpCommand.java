@@ -1,8 +1,8 @@
 package io.faultline.scenario.cli;
 
 import io.faultline.scenario.format.Names;
-import io.faultline.scenario.reference.Page;
-import io.faultline.scenario.reference.Section;
+import io.faultline.scenario.reference.ReferencePage;
+import io.faultline.scenario.reference.ReferenceSection;
 
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -57,11 +57,11 @@ final class HelpCommand implements Callable<Integer> {
             commands.usage(out);
             out.println();
             print(
-                    new Section(
+                    new ReferenceSection(
                             "Topics",
                             "",
                             List.of("Topic", "About"),
-                            Pages.all().stream()
+                            ReferencePages.all().stream()
                                     .map(page -> List.of(page.name(), page.about()))
                                     .toList()));
             return Exit.OK;
@@ -72,7 +72,7 @@ final class HelpCommand implements Callable<Integer> {
         var found = new ArrayList<>(find(name));
         FormerTopics.currentName(name).map(HelpCommand::find).ifPresent(found::addAll);
         if (command.isEmpty() && found.isEmpty()) {
-            throw new Misuse(unknown(name, commands));
+            throw new UsageException(unknown(name, commands));
         }
         if (command.isPresent() && !found.isEmpty()) {
             out.println();
@@ -91,12 +91,12 @@ final class HelpCommand implements Callable<Integer> {
     }
 
     /// A page, or else whatever is called so: sections, and rows of others.
-    private static List<Section> find(String name) {
-        var pages = Pages.all();
+    private static List<ReferenceSection> find(String name) {
+        var pages = ReferencePages.all();
         return pages.stream()
                 .filter(page -> page.name().equalsIgnoreCase(name))
                 .findFirst()
-                .map(Page::sections)
+                .map(ReferencePage::sections)
                 .orElseGet(() ->
                         pages.stream()
                                 .filter(page -> !LISTS.contains(page.name()))
@@ -105,7 +105,7 @@ final class HelpCommand implements Callable<Integer> {
                                 .toList());
     }
 
-    private static Stream<Section> part(Section section, String name) {
+    private static Stream<ReferenceSection> part(ReferenceSection section, String name) {
         if (section.title().equalsIgnoreCase(name)) {
             return Stream.of(section);
         }
@@ -121,9 +121,9 @@ final class HelpCommand implements Callable<Integer> {
 
     private static String unknown(String name, CommandLine commands) {
         var known = new ArrayList<>(commands.getSubcommands().keySet());
-        Pages.all().forEach(page -> known.add(page.name()));
+        ReferencePages.all().forEach(page -> known.add(page.name()));
         int parts = name.split("\\.", -1).length;
-        for (var page : Pages.all()) {
+        for (var page : ReferencePages.all()) {
             if (!LISTS.contains(page.name())) {
                 for (var section : page.sections()) {
                     known.add(section.title());
@@ -134,7 +134,7 @@ final class HelpCommand implements Callable<Integer> {
         return "no help for '%s'%s".formatted(name, Names.hint(name, known));
     }
 
-    private static String path(Section section, List<String> row) {
+    private static String path(ReferenceSection section, List<String> row) {
         return section.path().isEmpty() ? name(row) : section.path() + "." + name(row);
     }
 
@@ -144,7 +144,7 @@ final class HelpCommand implements Callable<Integer> {
         return String.join(".", all.subList(Math.max(0, all.size() - parts), all.size()));
     }
 
-    private void print(Section section) {
+    private void print(ReferenceSection section) {
         var out = spec.commandLine().getOut();
         var colours = spec.commandLine().getColorScheme();
         out.println(colours.ansi().text("@|bold " + section.title() + "|@"));

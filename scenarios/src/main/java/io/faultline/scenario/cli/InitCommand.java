@@ -120,7 +120,7 @@ final class InitCommand implements Callable<Integer> {
         boolean isModel = like != null || shards != null || machines != null || zones != null;
         if (!program && !isModel) {
             var scenario = file == null ? Path.of("faultline.yaml") : file;
-            var project = FirstProject.around(scenario);
+            var project = ProjectInitializer.around(scenario);
             if (project.isPresent()) {
                 return project.get().write(unused(scenario), spec.commandLine())
                         ? next(scenario, scenario, PROJECT_SEEDS)
@@ -130,11 +130,11 @@ final class InitCommand implements Callable<Integer> {
         file = unused(file == null ? Path.of(program ? "my-service" : "my-system.yaml") : file);
         if (program) {
             if (isModel) {
-                throw new Misuse(
+                throw new UsageException(
                         "--program must not be combined with --like, --shards, --machines or"
                                 + " --zones, which apply only to modelled systems");
             }
-            return next(file, FirstProgram.write(file), SEEDS);
+            return next(file, StarterProgram.write(file), SEEDS);
         }
         if (answers.isPresent()) {
             ask(answers.get());
@@ -147,7 +147,8 @@ final class InitCommand implements Callable<Integer> {
 
     private static Path unused(Path file) {
         if (Files.exists(file)) {
-            throw new Misuse(file + " already exists and was not changed; choose another name");
+            throw new UsageException(
+                    file + " already exists and was not changed; choose another name");
         }
         return file;
     }
@@ -182,7 +183,7 @@ final class InitCommand implements Callable<Integer> {
         try {
             return Integer.parseInt(answer);
         } catch (NumberFormatException _) {
-            throw new Misuse("the value must be a whole number; got '" + answer + "'");
+            throw new UsageException("the value must be a whole number; got '" + answer + "'");
         }
     }
 
@@ -231,14 +232,14 @@ final class InitCommand implements Callable<Integer> {
 
     private void checkPreset() {
         if (like != null && !Presets.names().contains(like)) {
-            throw new Misuse(
+            throw new UsageException(
                     "unknown preset '%s'%s".formatted(like, Names.known(like, Presets.names())));
         }
     }
 
-    private FirstScenario scenario() {
-        return Misuse.ifInvalid(() ->
-                new FirstScenario(name(), Optional.ofNullable(like), shards, machines, zones));
+    private StarterScenario scenario() {
+        return UsageException.ifInvalid(() ->
+                new StarterScenario(name(), Optional.ofNullable(like), shards, machines, zones));
     }
 
     /// Derives a valid scenario name from the file name.

@@ -26,7 +26,7 @@ final class Jobs {
     int threads() {
         int threads = jobs == null ? Runtime.getRuntime().availableProcessors() : jobs;
         if (threads < 1) {
-            throw new Misuse("--jobs must be at least 1; got " + threads);
+            throw new UsageException("--jobs must be at least 1; got " + threads);
         }
         return threads;
     }

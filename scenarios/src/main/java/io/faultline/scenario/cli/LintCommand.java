@@ -4,8 +4,8 @@ import io.faultline.report.json.JsonObject;
 import io.faultline.report.text.Quantity;
 import io.faultline.scenario.lint.Contradiction;
 import io.faultline.scenario.lint.Contradiction.Setting;
+import io.faultline.scenario.lint.LintRule;
 import io.faultline.scenario.lint.Remedy;
-import io.faultline.scenario.lint.Rule;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -42,7 +42,7 @@ final class LintCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var written = source.written();
-        var found = Rule.checkAll(written);
+        var found = LintRule.checkAll(written);
         var name = written.scenario().name();
         var out = spec.commandLine().getOut();
         if (json) {
@@ -57,7 +57,7 @@ final class LintCommand implements Callable<Integer> {
             out.println(
                     found.isEmpty()
                             ? "%s: no contradictions (%s checked)"
-                                    .formatted(name, Quantity.count(Rule.all().size(), "rule"))
+                                    .formatted(name, Quantity.count(LintRule.all().size(), "rule"))
                             : name + ": " + Quantity.count(found.size(), "contradiction"));
         }
         return found.isEmpty() ? Exit.OK : Exit.MISSED;

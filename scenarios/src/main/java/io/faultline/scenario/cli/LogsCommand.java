@@ -60,14 +60,14 @@ final class LogsCommand implements Callable<Integer> {
             paramLabel = "TIME",
             description =
                     "Prints lines from this virtual time onwards. Default: the start of the run.",
-            converter = Values.Length.class)
+            converter = OptionConverters.Length.class)
     private Duration from;
 
     @Option(
             names = "--to",
             paramLabel = "TIME",
             description = "Prints lines up to this virtual time. Default: the end of the run.",
-            converter = Values.Length.class)
+            converter = OptionConverters.Length.class)
     private Duration to;
 
     @Option(
@@ -105,7 +105,7 @@ final class LogsCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (from != null && to != null && from.compareTo(to) > 0) {
-            throw new Misuse("--from must not be later than --to");
+            throw new UsageException("--from must not be later than --to");
         }
         pattern = grep == null ? null : compiled();
         var recorded = source.results().flatMap(RecordedLog::in);
@@ -122,7 +122,7 @@ final class LogsCommand implements Callable<Integer> {
             throw noPrograms();
         }
         if (host != null && !hosts.contains(host)) {
-            throw new Misuse(
+            throw new UsageException(
                     "no program ran on a host '%s'%s"
                             .formatted(Printable.of(host), Names.known(host, hosts)));
         }
@@ -136,14 +136,14 @@ final class LogsCommand implements Callable<Integer> {
         try {
             return Pattern.compile(grep);
         } catch (PatternSyntaxException e) {
-            throw new Misuse(
+            throw new UsageException(
                     "--grep '%s' is not a regular expression: %s; escape special characters with \\"
                             .formatted(Printable.of(grep), Printable.of(e.getDescription())));
         }
     }
 
-    private static Misuse noPrograms() {
-        return new Misuse(
+    private static UsageException noPrograms() {
+        return new UsageException(
                 "no program ran, so there are no logs; use 'faultline replay' to print the events"
                         + " of a model");
     }
@@ -218,7 +218,7 @@ final class LogsCommand implements Callable<Integer> {
         try {
             return pattern.matcher(line.text()).find();
         } catch (StackOverflowError _) {
-            throw new Misuse(
+            throw new UsageException(
                     "--grep is too complex for the long line at %s; repeat a character class such as [ab]* instead of a group"
                             .formatted(line.time()));
         }

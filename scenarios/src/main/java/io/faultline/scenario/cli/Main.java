@@ -5,7 +5,7 @@ import io.faultline.report.text.ShellWords;
 import io.faultline.scenario.Catalogue;
 import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.campaign.DamagedResults;
-import io.faultline.scenario.campaign.FolderLock;
+import io.faultline.scenario.campaign.DirectoryLock;
 import io.faultline.scenario.format.Names;
 import io.faultline.scenario.program.OwnCode;
 import io.faultline.scenario.worker.LostJvmException;
@@ -139,7 +139,7 @@ public final class Main implements Runnable {
         commandLine.setCaseInsensitiveEnumValuesAllowed(true);
         commandLine.setParameterExceptionHandler(Main::misused);
         commandLine.setExecutionExceptionHandler((thrown, line, _) ->
-                thrown instanceof Misuse
+                thrown instanceof UsageException
                         ? misused(new ParameterException(line, thrown.getMessage()), arguments)
                         : failed(thrown, line.getErr(), List.of(arguments)));
         var thread = Thread.currentThread();
@@ -273,7 +273,7 @@ public final class Main implements Runnable {
     /// use.
     private static String elsewhere(IOException e) {
         boolean isOurs =
-                e instanceof FolderLock.InUse
+                e instanceof DirectoryLock.InUse
                         || e instanceof FileSystemException f
                                 && Path.of(f.getFile())
                                         .toAbsolutePath()

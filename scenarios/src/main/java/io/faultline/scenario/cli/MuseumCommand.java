@@ -1,10 +1,10 @@
 package io.faultline.scenario.cli;
 
 import io.faultline.report.text.Quantity;
-import io.faultline.scenario.campaign.Columns;
+import io.faultline.scenario.campaign.TextColumns;
 import io.faultline.scenario.museum.DefectPage;
-import io.faultline.scenario.museum.Exhibit;
-import io.faultline.scenario.museum.ExhibitPage;
+import io.faultline.scenario.museum.IncidentPage;
+import io.faultline.scenario.museum.IncidentReproduction;
 import io.faultline.scenario.museum.Museum;
 
 import picocli.CommandLine.Command;
@@ -35,7 +35,7 @@ final class MuseumCommand implements Runnable {
     static final class Names implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
-            return Museum.open().all().stream().map(Exhibit::name).iterator();
+            return Museum.open().all().stream().map(IncidentReproduction::name).iterator();
         }
     }
 
@@ -57,7 +57,7 @@ final class MuseumCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new Misuse("missing command: list, show, run or verify");
+        throw new UsageException("missing command: list, show, run or verify");
     }
 
     @Command(
@@ -67,7 +67,7 @@ final class MuseumCommand implements Runnable {
     int list() {
         var out = spec.commandLine().getOut();
         var lines = titles().entrySet().stream().map(it -> List.of(it.getKey(), it.getValue()));
-        Columns.aligned(lines.toList()).forEach(out::println);
+        TextColumns.aligned(lines.toList()).forEach(out::println);
         return Exit.OK;
     }
 
@@ -90,7 +90,7 @@ final class MuseumCommand implements Runnable {
                 .getOut()
                 .print(
                         defect == null
-                                ? new ExhibitPage(museum.find(name)).text()
+                                ? new IncidentPage(museum.find(name)).text()
                                 : new DefectPage(defect).text());
         return Exit.OK;
     }
@@ -150,7 +150,7 @@ final class MuseumCommand implements Runnable {
                             description = "The number of seeds, starting at 1. Default: 10.")
                     int seeds) {
         if (seeds < 1) {
-            throw new Misuse("--seeds must be at least 1; got " + seeds);
+            throw new UsageException("--seeds must be at least 1; got " + seeds);
         }
         var museum = Museum.open();
         var chosen = names == null ? museum.all() : names.stream().map(museum::find).toList();

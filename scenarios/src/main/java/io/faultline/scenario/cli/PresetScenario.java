@@ -11,7 +11,7 @@ import java.util.List;
 /// Generates the YAML of the starter scenario for `faultline init --like PRESET`: the real system's
 /// typical [Deployment] with client load, short pauses, a crash and, with several zones, a zone
 /// outage.
-record PresetScenario(FirstScenario size, String preset, Deployment deployment) {
+record PresetScenario(StarterScenario size, String preset, Deployment deployment) {
 
     /// Pauses are confined to this initial period, so that none coincides with an outage.
     private static final Duration PAUSES = Duration.ofMinutes(2);

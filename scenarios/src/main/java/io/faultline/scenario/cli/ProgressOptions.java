@@ -28,12 +28,12 @@ final class ProgressOptions {
             return name().toLowerCase(Locale.ROOT);
         }
 
-        Gauge gauge(Terminal terminal) {
+        ProgressStyle gauge(Terminal terminal) {
             return switch (this) {
-                case AUTO -> terminal.rewrites() ? Gauge.BAR : Gauge.PATIENT;
-                case PLAIN -> Gauge.PLAIN;
-                case JSON -> Gauge.JSON;
-                case NONE -> Gauge.NONE;
+                case AUTO -> terminal.rewrites() ? ProgressStyle.BAR : ProgressStyle.PATIENT;
+                case PLAIN -> ProgressStyle.PLAIN;
+                case JSON -> ProgressStyle.JSON;
+                case NONE -> ProgressStyle.NONE;
             };
         }
     }
@@ -57,7 +57,7 @@ final class ProgressOptions {
     @Spec(Target.MIXEE)
     private CommandSpec spec;
 
-    Gauge gauge() {
+    ProgressStyle gauge() {
         return (form == null ? quiet ? Form.NONE : Form.AUTO : form).gauge(Terminal.OURS);
     }
 

@@ -42,14 +42,14 @@ final class ReplayCommand implements Callable<Integer> {
             paramLabel = "TIME",
             description =
                     "Prints events from this virtual time onwards. Default: the start of the run.",
-            converter = Values.Length.class)
+            converter = OptionConverters.Length.class)
     private Duration from;
 
     @Option(
             names = "--to",
             paramLabel = "TIME",
             description = "Prints events up to this virtual time. Default: the end of the run.",
-            converter = Values.Length.class)
+            converter = OptionConverters.Length.class)
     private Duration to;
 
     @Option(
@@ -93,7 +93,7 @@ final class ReplayCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (from != null && to != null && from.compareTo(to) > 0) {
-            throw new Misuse("--from must not be later than --to");
+            throw new UsageException("--from must not be later than --to");
         }
         var meant = source.read();
         var expected = expected(meant.fingerprint());
@@ -135,7 +135,7 @@ final class ReplayCommand implements Callable<Integer> {
         }
         var digits = fingerprint.toLowerCase(Locale.ROOT);
         if (!digits.matches("[0-9a-f]{12,64}")) {
-            throw new Misuse(
+            throw new UsageException(
                     "a fingerprint must have 12 to 64 hexadecimal digits; got '"
                             + fingerprint
                             + "'");

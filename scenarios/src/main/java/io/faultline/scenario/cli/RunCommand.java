@@ -7,10 +7,10 @@ import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
-import io.faultline.scenario.campaign.FolderLock;
+import io.faultline.scenario.campaign.DirectoryLock;
 import io.faultline.scenario.program.OwnCode;
 import io.faultline.scenario.store.BuildManifest;
-import io.faultline.scenario.store.CampaignFolder;
+import io.faultline.scenario.store.CampaignDirectory;
 import io.faultline.scenario.store.RunResults;
 
 import picocli.CommandLine.Command;
@@ -43,7 +43,7 @@ final class RunCommand implements Callable<Integer> {
             description =
                     "The random seed, in decimal or hexadecimal (0x…). Default: the scenario's"
                             + " seed.",
-            converter = Values.Seed.class)
+            converter = OptionConverters.Seed.class)
     private Long seed;
 
     @Option(
@@ -80,8 +80,8 @@ final class RunCommand implements Callable<Integer> {
         var scenario = (seed == null ? read : read.withSeed(seed)).drawn();
         var replay = "./faultline run " + source.arguments() + " --seed " + scenario.seed();
         var err = spec.commandLine().getErr();
-        if (folder != null && CampaignFolder.isOne(folder)) {
-            throw new Misuse(
+        if (folder != null && CampaignDirectory.isOne(folder)) {
+            throw new UsageException(
                     folder
                             + " contains the runs of a search, sweep or tuning; choose another"
                             + " directory with --out");
@@ -89,12 +89,12 @@ final class RunCommand implements Callable<Integer> {
         Results.prepare(folder == null ? Results.folder(scenario.name()) : folder);
         var gauge = progress.gauge();
         var build = BuildManifest.of(Stream.of(scenario));
-        try (var _ = folder == null ? null : FolderLock.of(folder);
+        try (var _ = folder == null ? null : DirectoryLock.of(folder);
                 var watch = new Watch(scenario.phases().end(), err, gauge)) {
             var run = Run.of(scenario, replay, Version.text(), watch);
             watch.writes();
             if (!json) {
-                if (gauge == Gauge.BAR && !Terminal.showsOutput()) {
+                if (gauge == ProgressStyle.BAR && !Terminal.showsOutput()) {
                     watch.silence(); // or else the summary could come to stand behind the bar
                 }
                 watch.aside(() -> print(summary(run)));
@@ -102,7 +102,7 @@ final class RunCommand implements Callable<Integer> {
             var results = write(scenario, run);
             build.write(results);
             if (junit != null) {
-                write(JUnitXml.of(run.result()), new NamedFile(junit), watch);
+                write(JUnitXml.of(run.result()), new OutputFileArgument(junit), watch);
             }
             Results.list(results, err);
             watch.silence();
@@ -156,7 +156,7 @@ final class RunCommand implements Callable<Integer> {
         out.flush();
     }
 
-    private void write(String xml, NamedFile file, Watch watch) throws IOException {
+    private void write(String xml, OutputFileArgument file, Watch watch) throws IOException {
         var commandLine = spec.commandLine();
         var writer = file.writer(commandLine.getOut(), commandLine.getErr());
         if (writer.isEmpty()) {

@@ -8,7 +8,7 @@ import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.Swarm;
 import io.faultline.scenario.shrink.ShrinkReport;
 import io.faultline.scenario.store.BuildManifest;
-import io.faultline.scenario.store.CampaignFolder;
+import io.faultline.scenario.store.CampaignDirectory;
 import io.faultline.scenario.store.Recorded;
 
 import picocli.CommandLine.Mixin;
@@ -40,7 +40,7 @@ final class RunSource {
             description =
                     "The random seed, in decimal or hexadecimal (0x…). Default: the seed in the"
                             + " results, or the scenario's seed.",
-            converter = Values.Seed.class)
+            converter = OptionConverters.Seed.class)
     private Long seed;
 
     @Spec(Target.MIXEE)
@@ -98,7 +98,7 @@ final class RunSource {
     /// The passing runs of the search that was named, or that contains what was named.
     PassingRuns passingRuns() throws IOException {
         return new File(source.name()).exists()
-                ? CampaignFolder.passingRunsAround(Path.of(source.name()))
+                ? CampaignDirectory.passingRunsAround(Path.of(source.name()))
                 : new PassingRuns();
     }
 
@@ -182,7 +182,7 @@ final class RunSource {
         } catch (InvalidPathException e) {
             return Optional.empty();
         } catch (IllegalArgumentException e) {
-            throw new Misuse(e);
+            throw new UsageException(e);
         }
     }
 }

@@ -2,12 +2,12 @@ package io.faultline.scenario.cli;
 
 import io.faultline.report.WholeFile;
 import io.faultline.scenario.Catalogue;
-import io.faultline.scenario.FileText;
 import io.faultline.scenario.ScenarioPage;
 import io.faultline.scenario.ScenarioParser;
+import io.faultline.scenario.ScenarioPathRewriter;
 import io.faultline.scenario.ScenarioSchema;
 import io.faultline.scenario.ScenarioWriter;
-import io.faultline.scenario.campaign.Columns;
+import io.faultline.scenario.campaign.TextColumns;
 import io.faultline.scenario.preset.Presets;
 
 import picocli.CommandLine.Command;
@@ -34,7 +34,7 @@ final class ScenarioCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new Misuse("missing command: presets, list, show or schema");
+        throw new UsageException("missing command: presets, list, show or schema");
     }
 
     @Command(
@@ -49,7 +49,7 @@ final class ScenarioCommand implements Runnable {
             var about = new ScenarioParser().parse(catalogue.find(name), Map.of()).about();
             lines.add(List.of(name, about.orElse("")));
         }
-        Columns.aligned(lines).forEach(out::println);
+        TextColumns.aligned(lines).forEach(out::println);
         return Exit.OK;
     }
 
@@ -75,7 +75,8 @@ final class ScenarioCommand implements Runnable {
         var out = spec.commandLine().getOut();
         var text =
                 resolved
-                        ? FileText.into(Path.of(""), ScenarioWriter.write(source.read()))
+                        ? ScenarioPathRewriter.into(
+                                Path.of(""), ScenarioWriter.write(source.read()))
                         : source.text();
         if (page == null) {
             out.print(text);
@@ -101,11 +102,11 @@ final class ScenarioCommand implements Runnable {
                     String name) {
         var out = spec.commandLine().getOut();
         if (name != null) {
-            out.print(Misuse.ifInvalid(() -> Presets.text(name)));
+            out.print(UsageException.ifInvalid(() -> Presets.text(name)));
             return Exit.OK;
         }
         var lines = Presets.names().stream().map(it -> List.of(it, Presets.named(it).about()));
-        Columns.aligned(lines.toList()).forEach(out::println);
+        TextColumns.aligned(lines.toList()).forEach(out::println);
         return Exit.OK;
     }
 
@@ -129,7 +130,7 @@ final class ScenarioCommand implements Runnable {
                                     ? ScenarioSchema.published()
                                     : ScenarioSchema.published(apiVersion));
         } catch (IllegalArgumentException e) {
-            throw new Misuse(e);
+            throw new UsageException(e);
         }
         return Exit.OK;
     }

@@ -3,10 +3,10 @@ package io.faultline.scenario.cli;
 import io.faultline.report.text.ShellWords;
 import io.faultline.scenario.Catalogue;
 import io.faultline.scenario.Judge;
+import io.faultline.scenario.ParsedScenario;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.Source;
-import io.faultline.scenario.Written;
 import io.faultline.scenario.program.ClassPath;
 
 import picocli.CommandLine.Model.CommandSpec;
@@ -101,13 +101,13 @@ final class ScenarioSource {
     }
 
     /// Reads the scenario, with what is changed in it, and where its settings are written.
-    Written written() {
+    ParsedScenario written() {
         return written(source(), Map.of());
     }
 
     /// Reads the scenario, with what is changed in it here and `further`, and where its settings
     /// are written.
-    Written written(Source source, Map<String, String> further) {
+    ParsedScenario written(Source source, Map<String, String> further) {
         findClasses();
         var err = spec.commandLine().getErr();
         var parser =
@@ -141,7 +141,7 @@ final class ScenarioSource {
                 boolean isOfEnvironment = classPath.equals(System.getenv(ENVIRONMENT));
                 ClassPath.of(classPath, isOfEnvironment ? ENVIRONMENT : "--class-path").use();
             } catch (IllegalArgumentException e) {
-                throw new Misuse(e);
+                throw new UsageException(e);
             }
         }
     }
@@ -155,7 +155,7 @@ final class ScenarioSource {
         for (var set : sets) {
             int equals = set.indexOf('=');
             if (equals < 1) {
-                throw new Misuse(
+                throw new UsageException(
                         "--set must have the form PATH=VALUE, as in --set protocol.detector.suspect=3s; got '%s'"
                                 .formatted(set));
             }

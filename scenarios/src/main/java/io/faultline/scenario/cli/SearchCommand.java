@@ -4,11 +4,11 @@ import io.faultline.model.Probability;
 import io.faultline.report.WholeFile;
 import io.faultline.report.text.Launcher;
 import io.faultline.report.text.Quantity;
-import io.faultline.scenario.FileText;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
+import io.faultline.scenario.ScenarioPathRewriter;
 import io.faultline.scenario.ScenarioWriter;
-import io.faultline.scenario.campaign.Baseline;
+import io.faultline.scenario.campaign.BaselineFailure;
 import io.faultline.scenario.campaign.Campaign;
 import io.faultline.scenario.campaign.Engine;
 import io.faultline.scenario.campaign.LocalEngine;
@@ -16,16 +16,16 @@ import io.faultline.scenario.campaign.RunLog;
 import io.faultline.scenario.campaign.RunRecord;
 import io.faultline.scenario.campaign.Seeds;
 import io.faultline.scenario.campaign.Signature;
-import io.faultline.scenario.execution.Runner;
-import io.faultline.scenario.guidance.Guide;
+import io.faultline.scenario.execution.SimulationRunner;
+import io.faultline.scenario.guidance.GuidedPlanner;
 import io.faultline.scenario.program.OwnCode;
-import io.faultline.scenario.search.FirstTimelines;
+import io.faultline.scenario.search.FirstFailureReports;
 import io.faultline.scenario.search.GuidedRounds;
 import io.faultline.scenario.search.GuidedScenarios;
 import io.faultline.scenario.search.Search;
 import io.faultline.scenario.search.SearchReport;
 import io.faultline.scenario.search.Shrinks;
-import io.faultline.scenario.store.CampaignFolder;
+import io.faultline.scenario.store.CampaignDirectory;
 import io.faultline.scenario.store.FailureResults;
 
 import picocli.CommandLine.Command;
@@ -59,10 +59,10 @@ final class SearchCommand implements Callable<Integer> {
 
     @Mixin private ScenarioSource source;
     @Mixin private Jobs jobs;
-    @Mixin private Engines engines;
+    @Mixin private EngineOptions engines;
     @Mixin private ProgressOptions progress;
     @Mixin private CampaignOptions campaigns;
-    @Mixin private Shards shards;
+    @Mixin private SeedShardOptions shards;
 
     @Option(
             names = "--seeds",
@@ -70,7 +70,7 @@ final class SearchCommand implements Callable<Integer> {
             description =
                     "The seeds, such as 1..1000, 0x10..0x1f or 7,9; a single number is one seed."
                             + " Default with --budget: 1 upwards.",
-            converter = Values.SeedSet.class)
+            converter = OptionConverters.SeedSet.class)
     private Seeds seeds;
 
     @Option(
@@ -85,7 +85,7 @@ final class SearchCommand implements Callable<Integer> {
             names = "--budget",
             paramLabel = "TIME",
             description = "Starts no new runs after this time, such as 10m.",
-            converter = Values.TimeBudget.class)
+            converter = OptionConverters.TimeBudget.class)
     private Duration budget;
 
     @Option(
@@ -96,7 +96,7 @@ final class SearchCommand implements Callable<Integer> {
                         + " --resume runs it again. Default for programs: 10m, or --budget if that"
                         + " is less, but at least 1m. Models have no default: limits.events bounds"
                         + " them.",
-            converter = Values.TimeBudget.class)
+            converter = OptionConverters.TimeBudget.class)
     private Duration runTimeout;
 
     @Option(
@@ -128,7 +128,7 @@ final class SearchCommand implements Callable<Integer> {
             description =
                     "With --shrink: the total time for shrinking, after which the best results so"
                             + " far are kept. Default: 1m.",
-            converter = Values.TimeBudget.class)
+            converter = OptionConverters.TimeBudget.class)
     private Duration shrinkBudget;
 
     @Option(
@@ -138,7 +138,7 @@ final class SearchCommand implements Callable<Integer> {
             description =
                     "The fraction of runs that are checked for determinism by running them twice,"
                         + " on different threads and with different event queues. Default: 5%%.",
-            converter = Values.Share.class)
+            converter = OptionConverters.Share.class)
     private Probability recheck;
 
     @Option(
@@ -158,12 +158,12 @@ final class SearchCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (shrinkBudget != null && !shrink) {
-            throw new Misuse("--shrink-budget requires --shrink");
+            throw new UsageException("--shrink-budget requires --shrink");
         }
         var written = source.written();
         var scenario = written.scenario();
-        if (guided && !Guide.appliesTo(scenario)) {
-            throw new Misuse(
+        if (guided && !GuidedPlanner.appliesTo(scenario)) {
+            throw new UsageException(
                     scenario.programs().isEmpty()
                             ? "--guided requires a scenario with programs, but %s has none; search it without --guided"
                                     .formatted(scenario.name())
@@ -187,7 +187,7 @@ final class SearchCommand implements Callable<Integer> {
         }
         var here = jobs.engine();
         campaigns.isOf(List.of(scenario));
-        var folder = campaigns.folder(CampaignFolder.Kind.SEARCH, scenario.name());
+        var folder = campaigns.folder(CampaignDirectory.Kind.SEARCH, scenario.name());
         try (var engine = engines.engine(jobs, here);
                 var log = shards.open(campaigns, folder, plan.text(Version.text()))) {
             remarkOnOthers(plan, folder, log);
@@ -198,17 +198,17 @@ final class SearchCommand implements Callable<Integer> {
     }
 
     /// Runs programs without faults, and writes that scenario if it fails.
-    private Optional<Baseline> baseline(Search.Plan plan, LocalEngine here, Path results)
+    private Optional<BaselineFailure> baseline(Search.Plan plan, LocalEngine here, Path results)
             throws IOException {
-        var file = results.resolve(Baseline.FILE);
-        var baseline = Optional.<Baseline>empty();
-        if (Baseline.appliesTo(plan.scenario())) {
+        var file = results.resolve(BaselineFailure.FILE);
+        var baseline = Optional.<BaselineFailure>empty();
+        if (BaselineFailure.appliesTo(plan.scenario())) {
             progress.hint("running once without faults");
-            baseline = Baseline.failure(plan.scenario(), here, plan.timeout());
+            baseline = BaselineFailure.failure(plan.scenario(), here, plan.timeout());
         }
         if (baseline.isPresent()) {
             var text = ScenarioWriter.write(baseline.get().scenario());
-            WholeFile.write(file, FileText.into(results, text));
+            WholeFile.write(file, ScenarioPathRewriter.into(results, text));
         } else {
             Files.deleteIfExists(file);
         }
@@ -221,7 +221,7 @@ final class SearchCommand implements Callable<Integer> {
             Search search,
             Engine engine,
             LocalEngine here,
-            CampaignFolder folder,
+            CampaignDirectory folder,
             RunLog log,
             GuidedScenarios files)
             throws IOException {
@@ -233,13 +233,13 @@ final class SearchCommand implements Callable<Integer> {
         boolean hasPrograms = plan.scenario().programs().isPresent();
         var timelines =
                 hasPrograms
-                        ? new FirstTimelines(
+                        ? new FirstFailureReports(
                                 folder.path(),
                                 (record, run, place) -> {
                                     failures.write(record, run, place);
                                     announce(record, run, place);
                                 })
-                        : new FirstTimelines(folder.path(), Version.text());
+                        : new FirstFailureReports(folder.path(), Version.text());
         here.showTo(timelines::look);
         var campaign = new Campaign(search, log, engine, plan.budget());
         return campaigns.run(
@@ -281,7 +281,7 @@ final class SearchCommand implements Callable<Integer> {
     }
 
     private CampaignOptions.Written write(
-            SearchReport found, LocalEngine here, CampaignFolder folder) throws IOException {
+            SearchReport found, LocalEngine here, CampaignDirectory folder) throws IOException {
         var report = shrink ? new Shrinks(here, shrinkBudget()).of(found) : found;
         folder.write(report);
         return new CampaignOptions.Written(
@@ -301,13 +301,13 @@ final class SearchCommand implements Callable<Integer> {
         if (first == null) {
             if (report.baseline().isEmpty()
                     && !guided
-                    && Guide.appliesTo(report.plan().scenario())) {
+                    && GuidedPlanner.appliesTo(report.plan().scenario())) {
                 progress.hint("to aim faults at what the programs do, add --guided");
             }
             if (report.baseline().isPresent()) {
                 progress.next(
                         report.hasFailures() ? "explain" : "run",
-                        source.arguments(results.resolve(Baseline.FILE)));
+                        source.arguments(results.resolve(BaselineFailure.FILE)));
             }
             return;
         }
@@ -328,7 +328,8 @@ final class SearchCommand implements Callable<Integer> {
 
     private Optional<Duration> runTimeout(Scenario scenario) {
         return Optional.ofNullable(runTimeout)
-                .or(() -> Runner.of(scenario).defaultTimeout(Optional.ofNullable(budget)));
+                .or(() ->
+                        SimulationRunner.of(scenario).defaultTimeout(Optional.ofNullable(budget)));
     }
 
     private Duration shrinkBudget() {
@@ -336,7 +337,7 @@ final class SearchCommand implements Callable<Integer> {
     }
 
     /// What a search that goes on has run before, but is not about now.
-    private void remarkOnOthers(Search.Plan plan, CampaignFolder results, RunLog log) {
+    private void remarkOnOthers(Search.Plan plan, CampaignDirectory results, RunLog log) {
         long others = log.size() - log.size(plan.seeds());
         if (others > 0) {
             spec.commandLine()
@@ -352,7 +353,7 @@ final class SearchCommand implements Callable<Integer> {
 
     private Seeds seeds() {
         if (seeds == null && budget == null) {
-            throw new Misuse(
+            throw new UsageException(
                     "search requires seeds, as in --seeds 1..1000, or a time limit, as in --budget"
                             + " 10m");
         }
@@ -362,13 +363,13 @@ final class SearchCommand implements Callable<Integer> {
 
     private static Seeds inBlocks(Seeds part) {
         if (part.ranges().size() > 1) {
-            throw new Misuse(
+            throw new UsageException(
                     "--guided requires one range of seeds, as in --seeds 1..1000; got "
                             + part.part(1, 1));
         }
         var blocks = part.inBlocksOf(GuidedRounds.BLOCK);
         if (blocks.count() == 0) {
-            throw new Misuse(
+            throw new UsageException(
                     "with --guided, each shard runs blocks of %s seeds, so none of %s is left for shard %s; use more seeds or fewer shards"
                             .formatted(GuidedRounds.BLOCK, part.part(1, 1), part.part()));
         }
@@ -380,7 +381,7 @@ final class SearchCommand implements Callable<Integer> {
             return OptionalLong.empty();
         }
         if (stable < 1) {
-            throw new Misuse("--until-stable must be at least 1; got " + stable);
+            throw new UsageException("--until-stable must be at least 1; got " + stable);
         }
         return OptionalLong.of(stable);
     }
@@ -391,7 +392,7 @@ final class SearchCommand implements Callable<Integer> {
             case "first" -> OptionalLong.of(1);
             default -> {
                 if (!stopOn.matches("[1-9][0-9]{0,17}")) {
-                    throw new Misuse(
+                    throw new UsageException(
                             "--stop-on must be first, never or a number of failures; got '%s'"
                                     .formatted(stopOn));
                 }

@@ -4,7 +4,7 @@ import io.faultline.report.text.Launcher;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.text.ShellWords;
 import io.faultline.scenario.Run;
-import io.faultline.scenario.campaign.FolderLock;
+import io.faultline.scenario.campaign.DirectoryLock;
 import io.faultline.scenario.campaign.Signature;
 import io.faultline.scenario.shrink.Shrink;
 import io.faultline.scenario.shrink.ShrinkReport;
@@ -46,7 +46,7 @@ final class ShrinkCommand implements Callable<Integer> {
             defaultValue = "2m",
             description =
                     "Starts no run after this time, and keeps the best result so far. Default: 2m.",
-            converter = Values.TimeBudget.class)
+            converter = OptionConverters.TimeBudget.class)
     private Duration budget;
 
     @Option(
@@ -90,7 +90,7 @@ final class ShrinkCommand implements Callable<Integer> {
 
         var engine = jobs.engine();
         var runs = new AtomicInteger();
-        try (var _ = FolderLock.of(results);
+        try (var _ = DirectoryLock.of(results);
                 var ticker =
                         new Ticker(
                                 err,
@@ -123,7 +123,7 @@ final class ShrinkCommand implements Callable<Integer> {
             }
             return ticker.isInterrupted() ? Exit.INTERRUPTED : Exit.OK;
         } catch (IllegalArgumentException e) {
-            throw new Misuse("--keep: " + e.getMessage());
+            throw new UsageException("--keep: " + e.getMessage());
         }
     }
 

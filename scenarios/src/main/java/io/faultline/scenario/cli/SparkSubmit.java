@@ -2,7 +2,7 @@ package io.faultline.scenario.cli;
 
 import io.faultline.report.text.Launcher;
 import io.faultline.scenario.Catalogue;
-import io.faultline.scenario.worker.Signals;
+import io.faultline.scenario.worker.SignalHandlers;
 
 import java.io.File;
 import java.io.IOException;
@@ -57,8 +57,8 @@ record SparkSubmit(Optional<String> master) {
     /// Waits for the child. Ctrl-C reaches both processes, so this one ignores it while the child
     /// writes its partial results.
     private static int exitCode(Process process) {
-        Signals.handle("INT", () -> {});
-        Signals.handle("TERM", process::destroy);
+        SignalHandlers.handle("INT", () -> {});
+        SignalHandlers.handle("TERM", process::destroy);
         while (true) {
             try {
                 return process.waitFor();

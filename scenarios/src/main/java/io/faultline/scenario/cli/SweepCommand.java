@@ -2,8 +2,8 @@ package io.faultline.scenario.cli;
 
 import io.faultline.report.text.Quantity;
 import io.faultline.scenario.campaign.RunLog;
-import io.faultline.scenario.store.CampaignFolder;
-import io.faultline.scenario.sweep.Sweep;
+import io.faultline.scenario.store.CampaignDirectory;
+import io.faultline.scenario.sweep.ParameterSweep;
 import io.faultline.scenario.sweep.SweepReport;
 
 import picocli.CommandLine.Command;
@@ -27,7 +27,7 @@ import java.util.Optional;
         mixinStandardHelpOptions = true)
 final class SweepCommand extends CellsCommand {
 
-    @Mixin private Shards shards;
+    @Mixin private SeedShardOptions shards;
 
     @Option(
             names = "--vary",
@@ -65,12 +65,12 @@ final class SweepCommand extends CellsCommand {
             return Exit.INVALID_SCENARIO;
         }
         var plan = cells.get().with(shards.part(cells.get().seeds()));
-        return run(CampaignFolder.Kind.SWEEP, scenario, plan, shards, log -> sweep(plan, log));
+        return run(CampaignDirectory.Kind.SWEEP, scenario, plan, shards, log -> sweep(plan, log));
     }
 
-    private Work sweep(Sweep.Plan plan, RunLog log) {
+    private Work sweep(ParameterSweep.Plan plan, RunLog log) {
         return new Work(
-                new Sweep(plan),
+                new ParameterSweep(plan),
                 plan.done(log),
                 runs -> howFar(runs, plan.size()),
                 (_, version, words) -> new SweepReport(plan, log, version).page(Optional.of(words)),

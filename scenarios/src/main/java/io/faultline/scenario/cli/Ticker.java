@@ -1,6 +1,6 @@
 package io.faultline.scenario.cli;
 
-import io.faultline.scenario.worker.Signals;
+import io.faultline.scenario.worker.SignalHandlers;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -23,22 +23,22 @@ final class Ticker implements AutoCloseable {
     }
 
     private final PrintWriter err;
-    private final Gauge gauge;
+    private final ProgressStyle gauge;
     private final Supplier<HowFar> progress;
-    private final Interruption interruption;
+    private final GracefulShutdown interruption;
 
     private volatile boolean silent;
     private volatile boolean visible;
 
     /// @param interrupt has whatever it is end soon
-    Ticker(PrintWriter err, Gauge gauge, Supplier<HowFar> progress, Runnable interrupt) {
+    Ticker(PrintWriter err, ProgressStyle gauge, Supplier<HowFar> progress, Runnable interrupt) {
         this(err, gauge, SECOND, progress, interrupt);
     }
 
     /// @param every how long it is from one time to the next
     Ticker(
             PrintWriter err,
-            Gauge gauge,
+            ProgressStyle gauge,
             Duration every,
             Supplier<HowFar> progress,
             Runnable interrupt) {
@@ -46,10 +46,10 @@ final class Ticker implements AutoCloseable {
         this.gauge = gauge;
         this.progress = progress;
         this.interruption =
-                new Interruption(
+                new GracefulShutdown(
                         PATIENCE,
                         () -> {
-                            Signals.haltNext(this::fallSilent);
+                            SignalHandlers.haltNext(this::fallSilent);
                             interrupt.run();
                         });
         Thread.ofPlatform().daemon().start(() -> report(every));
@@ -64,7 +64,7 @@ final class Ticker implements AutoCloseable {
         try {
             // People are told sooner that something goes on, since the program itself took time to
             // start.
-            if (gauge == Gauge.BAR && !interruption.isOverWithin(every.dividedBy(3))) {
+            if (gauge == ProgressStyle.BAR && !interruption.isOverWithin(every.dividedBy(3))) {
                 show(gauge.text(progress.get(), 0));
             }
             for (long second = 1; !interruption.isOverWithin(every); second++) {
@@ -96,7 +96,7 @@ final class Ticker implements AutoCloseable {
 
     /// Prints a line where people watch progress on a terminal, and goes on.
     synchronized void remark(String line) {
-        if (gauge == Gauge.BAR && !silent) {
+        if (gauge == ProgressStyle.BAR && !silent) {
             erase();
             err.println(line);
         }

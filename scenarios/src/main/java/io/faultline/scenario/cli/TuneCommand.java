@@ -1,6 +1,6 @@
 package io.faultline.scenario.cli;
 
-import io.faultline.model.Changed;
+import io.faultline.model.RecordCopier;
 import io.faultline.report.WholeFile;
 import io.faultline.report.text.Quantity;
 import io.faultline.scenario.Judge;
@@ -9,14 +9,14 @@ import io.faultline.scenario.Source;
 import io.faultline.scenario.campaign.Campaign;
 import io.faultline.scenario.campaign.RunLog;
 import io.faultline.scenario.campaign.Seeds;
-import io.faultline.scenario.lint.Rule;
-import io.faultline.scenario.store.CampaignFolder;
-import io.faultline.scenario.sweep.Sweep;
+import io.faultline.scenario.lint.LintRule;
+import io.faultline.scenario.store.CampaignDirectory;
+import io.faultline.scenario.sweep.ParameterSweep;
 import io.faultline.scenario.sweep.SystemAxes;
-import io.faultline.scenario.tune.Cost;
-import io.faultline.scenario.tune.Goal;
 import io.faultline.scenario.tune.MeasuredCells;
-import io.faultline.scenario.tune.Tuning;
+import io.faultline.scenario.tune.Tuner;
+import io.faultline.scenario.tune.TuningGoal;
+import io.faultline.scenario.tune.TuningObjective;
 import io.faultline.scenario.tune.TuningReport;
 
 import picocli.CommandLine.Command;
@@ -133,13 +133,15 @@ final class TuneCommand extends CellsCommand {
         int seeds = Objects.requireNonNullElse(repeat, defaults.repeat());
         int freshSeeds = Objects.requireNonNullElse(confirm, defaults.confirm());
         if (freshSeeds < 2) {
-            throw new Misuse("--confirm must be at least 2; got " + freshSeeds);
+            throw new UsageException("--confirm must be at least 2; got " + freshSeeds);
         }
         boolean hasCosts = !minimised.isEmpty() || ofPrograms && !maximised.isEmpty();
-        var costs = Misuse.ifInvalid(() -> costs(hasCosts ? minimised : defaults.minimised()));
-        var reached = Misuse.ifInvalid(() -> goals.stream().map(Goal::parse).toList());
+        var costs =
+                UsageException.ifInvalid(() -> costs(hasCosts ? minimised : defaults.minimised()));
+        var reached =
+                UsageException.ifInvalid(() -> goals.stream().map(TuningGoal::parse).toList());
         if (ofPrograms && vary.isEmpty()) {
-            throw new Misuse(nothingToVary(scenario));
+            throw new UsageException(nothingToVary(scenario));
         }
         var today = with(Map.of());
         var system = new SystemAxes(today);
@@ -152,13 +154,15 @@ final class TuneCommand extends CellsCommand {
             return Exit.INVALID_SCENARIO;
         }
         var cells = varied.get().after(today, axes, "./faultline run " + arguments());
-        var confirming = Misuse.ifInvalid(() -> Seeds.from(scenario.seed() + seeds, freshSeeds));
-        var asked = new Tuning.Plan(cells, reached, costs, confirming, thorough, ofPrograms);
+        var confirming =
+                UsageException.ifInvalid(() -> Seeds.from(scenario.seed() + seeds, freshSeeds));
+        var asked = new Tuner.Plan(cells, reached, costs, confirming, thorough, ofPrograms);
         var plan =
-                Changed.in(
+                RecordCopier.in(
                         asked,
                         "cells",
-                        Misuse.ifInvalid(() -> MeasuredCells.of(cells, scenario, asked.figures())));
+                        UsageException.ifInvalid(
+                                () -> MeasuredCells.of(cells, scenario, asked.figures())));
         if (emit != null) {
             WholeFile.check(emit);
         }
@@ -172,16 +176,16 @@ final class TuneCommand extends CellsCommand {
                                     Quantity.count(freshSeeds, "seed")));
         }
         return run(
-                CampaignFolder.Kind.TUNE,
+                CampaignDirectory.Kind.TUNE,
                 scenario,
                 plan.cells(),
-                new Shards(),
+                new SeedShardOptions(),
                 log -> tune(plan, cells, log));
     }
 
-    private List<Cost> costs(List<String> toMinimise) {
-        var all = new ArrayList<>(Cost.parseAll(toMinimise, false));
-        all.addAll(Cost.parseAll(maximised, true));
+    private List<TuningObjective> costs(List<String> toMinimise) {
+        var all = new ArrayList<>(TuningObjective.parseAll(toMinimise, false));
+        all.addAll(TuningObjective.parseAll(maximised, true));
         return all;
     }
 
@@ -194,12 +198,12 @@ final class TuneCommand extends CellsCommand {
                         .formatted(names.iterator().next(), String.join(", ", names));
     }
 
-    private Work tune(Tuning.Plan plan, Sweep.Plan cells, RunLog log) {
+    private Work tune(Tuner.Plan plan, ParameterSweep.Plan cells, RunLog log) {
         var tuning =
-                new Tuning(
+                new Tuner(
                         plan,
                         cell ->
-                                Rule.violations(
+                                LintRule.violations(
                                         with(cell.number() == 0 ? Map.of() : cell.values())));
         var written = text();
         return new Work(
@@ -214,11 +218,11 @@ final class TuneCommand extends CellsCommand {
     }
 
     private CampaignOptions.Written write(
-            Tuning tuning,
+            Tuner tuning,
             Source written,
-            Sweep.Plan cells,
+            ParameterSweep.Plan cells,
             Campaign campaign,
-            CampaignFolder folder)
+            CampaignDirectory folder)
             throws IOException {
         boolean isComplete = campaign.ending().filter(Campaign.Ending.ALL::equals).isPresent();
         var report =

@@ -47,13 +47,13 @@ final class UpgradeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (source.isChanged()) {
-            throw new Misuse(
+            throw new UsageException(
                     "upgrade does not accept --set, --swarm or --strict; apply them to the upgraded"
                             + " scenario instead");
         }
         var scenario = source.found();
         if (inPlace && scenario.folder().isEmpty()) {
-            throw new Misuse(
+            throw new UsageException(
                     "--in-place requires a file, but "
                             + scenario.name()
                             + " is a bundled scenario");

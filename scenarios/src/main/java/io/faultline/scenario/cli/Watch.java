@@ -4,7 +4,7 @@ import io.faultline.kernel.Progress;
 import io.faultline.kernel.SimTime;
 import io.faultline.report.text.Quantity;
 import io.faultline.scenario.Run;
-import io.faultline.scenario.worker.Running;
+import io.faultline.scenario.worker.SimulationHandle;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -19,22 +19,22 @@ final class Watch implements Run.Watcher, AutoCloseable {
 
     private final SimTime end;
     private final PrintWriter err;
-    private final Gauge gauge;
+    private final ProgressStyle gauge;
 
     private Ticker ticker;
-    private volatile Running running;
+    private volatile SimulationHandle running;
     private Progress before;
     private volatile String phase = RUNNING;
 
     /// @param end when the run will end
-    Watch(SimTime end, PrintWriter err, Gauge gauge) {
+    Watch(SimTime end, PrintWriter err, ProgressStyle gauge) {
         this.end = end;
         this.err = err;
         this.gauge = gauge;
     }
 
     @Override
-    public void runs(Running simulation) {
+    public void runs(SimulationHandle simulation) {
         before = simulation.progress();
         running = simulation;
         if (ticker == null) {
@@ -75,7 +75,7 @@ final class Watch implements Run.Watcher, AutoCloseable {
         }
     }
 
-    HowFar progress(Running simulation) {
+    HowFar progress(SimulationHandle simulation) {
         var now = simulation.progress();
         double speed = now.speedSince(before, Duration.ofSeconds(1));
         before = now;

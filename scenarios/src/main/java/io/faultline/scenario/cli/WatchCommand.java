@@ -1,8 +1,8 @@
 package io.faultline.scenario.cli;
 
 import io.faultline.scenario.Catalogue;
-import io.faultline.scenario.watch.Subject;
-import io.faultline.scenario.watch.Watching;
+import io.faultline.scenario.watch.WatchSession;
+import io.faultline.scenario.watch.WatchedScenario;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -49,7 +49,7 @@ final class WatchCommand implements Callable<Integer> {
             description =
                     "The random seed, in decimal or hexadecimal (0x…). Default: the scenario's"
                             + " seed.",
-            converter = Values.Seed.class)
+            converter = OptionConverters.Seed.class)
     private Long seed;
 
     @Option(
@@ -72,10 +72,11 @@ final class WatchCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (port < 0 || port > MOST_PORTS) {
-            throw new Misuse("--port must be between 1 and " + MOST_PORTS + "; got " + port);
+            throw new UsageException(
+                    "--port must be between 1 and " + MOST_PORTS + "; got " + port);
         }
-        try (var _ = new Interruption(PATIENCE, Thread.currentThread()::interrupt);
-                var watching = new Watching(subject(), port, Version.text(), this::say)) {
+        try (var _ = new GracefulShutdown(PATIENCE, Thread.currentThread()::interrupt);
+                var watching = new WatchSession(subject(), port, Version.text(), this::say)) {
             say(watching.address().toString());
             if (!browser.open(watching.address().toString())) {
                 spec.commandLine()
@@ -89,7 +90,7 @@ final class WatchCommand implements Callable<Integer> {
         } catch (InterruptedException _) {
             return Exit.OK;
         } catch (BindException e) {
-            throw new Misuse(
+            throw new UsageException(
                     "cannot use port %s: %s; omit --port to use any free port"
                             .formatted(port, e.getMessage()));
         }
@@ -102,19 +103,19 @@ final class WatchCommand implements Callable<Integer> {
     }
 
     /// Requires the file to exist at the start; later it may disappear temporarily.
-    private Subject subject() {
+    private WatchedScenario subject() {
         source.source();
         if (Catalogue.load().names().contains(source.name())) {
-            throw new Misuse(
+            throw new UsageException(
                     "%s is bundled with Faultline and cannot be edited; save a copy first:"
                                     .formatted(source.name())
                             + " ./faultline scenario show %s > mine.yaml".formatted(source.name()));
         }
         var file = Path.of(source.name());
         if (!Files.isRegularFile(file)) {
-            throw new Misuse("watch requires a regular file; got " + file);
+            throw new UsageException("watch requires a regular file; got " + file);
         }
-        return new Subject(
+        return new WatchedScenario(
                 file,
                 source::source,
                 text -> source.written(text, Map.of()),

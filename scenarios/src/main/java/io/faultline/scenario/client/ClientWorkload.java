@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// The workloads that a declared client can run: set, registers, lists, bank or transactions.
-/// The operations that the client defines select the workload, which then validates the settings
-/// and placeholders of their requests.
+/// The workloads that a declared client can run: set, registers, lists, bank or transactions. The
+/// operations that the client defines select the workload, which then validates the settings and
+/// placeholders of their requests.
 enum ClientWorkload {
     SET(Set.of("write", "list"), Set.of("read", "copy")),
     REGISTERS(Set.of("write", "read"), Set.of()),

@@ -4,7 +4,7 @@ import io.faultline.driver.IdFormat;
 import io.faultline.driver.StatusLine;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
-import io.faultline.model.Others;
+import io.faultline.model.RemainingKeys;
 import io.faultline.model.Require;
 import io.faultline.model.Setting;
 import io.faultline.model.observation.ProgramObserved.Printed;
@@ -26,7 +26,8 @@ public record Clients(
                                         + " ready",
                         byDefault = "60s")
                 Duration readyWithin,
-        @Others @Setting("a client; the key is its hostname") Map<String, DeclaredClient> clients) {
+        @RemainingKeys @Setting("a client; the key is its hostname")
+                Map<String, DeclaredClient> clients) {
 
     /// The warm-up is extended in these steps.
     public static final Duration STEP = Duration.ofSeconds(1);

@@ -1,7 +1,7 @@
 package io.faultline.scenario.compare;
 
 import io.faultline.report.text.Quantity;
-import io.faultline.scenario.compare.Figure.Unit;
+import io.faultline.scenario.compare.ComparedMetric.Unit;
 
 import java.util.regex.Pattern;
 
@@ -14,10 +14,10 @@ import java.util.regex.Pattern;
 /// @param relative whether the bound is a fraction
 /// @param text the condition as the user wrote it
 public record ChangeCondition(
-        Figure figure, boolean above, double bound, boolean relative, String text) {
+        ComparedMetric figure, boolean above, double bound, boolean relative, String text) {
 
     /// The number of failure signatures that occur only in the new results.
-    static final Figure NEW_SIGNATURES = new Figure("new.signatures");
+    static final ComparedMetric NEW_SIGNATURES = new ComparedMetric("new.signatures");
 
     private static final Pattern SYNTAX =
             Pattern.compile(
@@ -44,7 +44,7 @@ public record ChangeCondition(
                     "a condition must be a metric, > or <, and a change, as in %2$s; got '%1$s'"
                             .formatted(text, EXAMPLE));
         }
-        var figure = new Figure(parts.group(1).replaceAll("\\s+", " "));
+        var figure = new ComparedMetric(parts.group(1).replaceAll("\\s+", " "));
         boolean counts = figure.equals(NEW_SIGNATURES);
         if (parts.group(3).isEmpty() && !counts) {
             throw new IllegalArgumentException(
@@ -82,7 +82,7 @@ public record ChangeCondition(
     /// Tests a difference against this condition.
     ///
     /// @param level the significance level
-    Answer answer(Difference difference, double level) {
+    Answer answer(PairedDifference difference, double level) {
         if (difference.pairs() == 0) {
             return Answer.OPEN;
         }
@@ -94,7 +94,7 @@ public record ChangeCondition(
         if (above ? sum <= 0 : sum >= 0) {
             return Answer.NOT_MET;
         }
-        return SignFlips.chance(beyond) <= level ? Answer.MET : Answer.OPEN;
+        return SignFlipTest.chance(beyond) <= level ? Answer.MET : Answer.OPEN;
     }
 
     /// Tests a number of new failure signatures against this condition.

@@ -45,8 +45,8 @@ public final class Comparison {
     private static final int NOTHING_KNOWN = 2;
 
     private final Pairing pairing;
-    private final List<Difference> differences;
-    private final Set<Figure> shown;
+    private final List<PairedDifference> differences;
+    private final Set<ComparedMetric> shown;
     private final SequencedMap<ChangeCondition, Answer> conditions = new LinkedHashMap<>();
     private final boolean isDefault;
     private final Optional<LogComparison> logs;
@@ -80,7 +80,7 @@ public final class Comparison {
 
     private Comparison(
             Pairing pairing,
-            List<Difference> differences,
+            List<PairedDifference> differences,
             List<ChangeCondition> asked,
             boolean isRun,
             Optional<LogComparison> logs) {
@@ -91,7 +91,7 @@ public final class Comparison {
         this.isDefault = asked.isEmpty();
         var all =
                 asked.isEmpty() && !isRun
-                        ? List.of(ChangeCondition.parse(Figure.FAILING + " > +0"))
+                        ? List.of(ChangeCondition.parse(ComparedMetric.FAILING + " > +0"))
                         : asked;
         double level = asked.isEmpty() ? HALF : LEVEL / all.size();
         for (var condition : all) {
@@ -113,13 +113,15 @@ public final class Comparison {
     /// @param chosen the metrics to compare; empty for the default
     /// @throws IllegalArgumentException if the results are of different kinds or lack a metric
     public static Comparison of(
-            Path before, Path after, List<ChangeCondition> asked, List<Figure> chosen) {
+            Path before, Path after, List<ChangeCondition> asked, List<ComparedMetric> chosen) {
         var named =
                 Stream.concat(chosen.stream(), asked.stream().map(ChangeCondition::figure))
-                        .map(Figure::name)
+                        .map(ComparedMetric::name)
                         .collect(Collectors.toCollection(LinkedHashSet::new));
         var statistics =
-                named.stream().flatMap(name -> new Figure(name).statistic().stream()).toList();
+                named.stream()
+                        .flatMap(name -> new ComparedMetric(name).statistic().stream())
+                        .toList();
         var first =
                 StoredRuns.read(before, statistics, name -> named.contains(name) || isUsual(name));
         var second =
@@ -136,11 +138,11 @@ public final class Comparison {
         var pairing = Pairing.of(first, second);
         var figures = new LinkedHashSet<>(chosen);
         if (figures.isEmpty()) {
-            figures.add(Figure.FAILING);
+            figures.add(ComparedMetric.FAILING);
             first.names().stream()
                     .filter(second.names()::contains)
                     .filter(Comparison::isUsual)
-                    .map(Figure::new)
+                    .map(ComparedMetric::new)
                     .forEach(figures::add);
         }
         var differences =
@@ -173,15 +175,15 @@ public final class Comparison {
     /// By default, one statistic of each metric is compared: the mean, except for the gaps between
     /// successes, where only the longest gap is an outage.
     private static boolean isUsual(String name) {
-        var statistic = new Figure(name).statistic();
+        var statistic = new ComparedMetric(name).statistic();
         boolean isGap = name.startsWith(ProgramMetrics.SUCCESS_GAP.key());
         return statistic.isEmpty()
                 || statistic.get() == (isGap ? Statistic.Plain.MAX : Statistic.Plain.MEAN);
     }
 
     private static void check(StoredRuns runs, String name) {
-        var figure = new Figure(name);
-        if (figure.equals(Figure.FAILING)
+        var figure = new ComparedMetric(name);
+        if (figure.equals(ComparedMetric.FAILING)
                 || figure.equals(ChangeCondition.NEW_SIGNATURES)
                 || runs.names().contains(name)
                 || runs.cells().stream().allMatch(cell -> cell.rows().isEmpty())) {
@@ -208,7 +210,7 @@ public final class Comparison {
                         .formatted(
                                 runs.path(),
                                 name,
-                                Figure.FAILING,
+                                ComparedMetric.FAILING,
                                 runs.names().stream()
                                         .filter(Comparison::isUsual)
                                         .sorted()
@@ -217,11 +219,11 @@ public final class Comparison {
 
     /// The metrics that differ significantly, by Holm's step-down method (1979). Metrics that are
     /// equal in every pair do not count as tests, since they cannot be significant.
-    public static Set<Figure> shown(List<? extends Contrast> differences) {
-        var shown = new LinkedHashSet<Figure>();
-        var chances = new LinkedHashMap<Figure, Double>();
+    public static Set<ComparedMetric> shown(List<? extends MetricChange> differences) {
+        var shown = new LinkedHashSet<ComparedMetric>();
+        var chances = new LinkedHashMap<ComparedMetric, Double>();
         for (var difference : differences) {
-            if (!difference.figure().equals(Figure.FAILING)) {
+            if (!difference.figure().equals(ComparedMetric.FAILING)) {
                 if (!difference.isNone()) {
                     chances.put(difference.figure(), difference.chance());
                 }
@@ -244,29 +246,29 @@ public final class Comparison {
     }
 
     /// The differences of all compared metrics that both sides have.
-    List<Difference> differences() {
+    List<PairedDifference> differences() {
         return differences;
     }
 
-    boolean isShown(Difference difference) {
+    boolean isShown(PairedDifference difference) {
         return shown.contains(difference.figure());
     }
 
     /// The significant differences: the failure rate first, then by decreasing size.
-    List<Difference> shown() {
+    List<PairedDifference> shown() {
         return largestFirst(differences.stream().filter(this::isShown));
     }
 
     /// All nonzero differences, significant or not.
-    List<Difference> measured() {
+    List<PairedDifference> measured() {
         return largestFirst(differences.stream().filter(difference -> !difference.isNone()));
     }
 
-    private static List<Difference> largestFirst(Stream<Difference> differences) {
+    private static List<PairedDifference> largestFirst(Stream<PairedDifference> differences) {
         return differences
                 .sorted(
-                        Comparator.comparing((Difference difference) ->
-                                        !difference.figure().equals(Figure.FAILING))
+                        Comparator.comparing((PairedDifference difference) ->
+                                        !difference.figure().equals(ComparedMetric.FAILING))
                                 .thenComparingDouble(difference -> -difference.size()))
                 .toList();
     }

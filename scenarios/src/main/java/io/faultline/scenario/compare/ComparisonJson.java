@@ -85,7 +85,7 @@ final class ComparisonJson {
                 .with("new", setting.after());
     }
 
-    private static JsonObject json(Difference difference, boolean isShown) {
+    private static JsonObject json(PairedDifference difference, boolean isShown) {
         return new JsonObject()
                 .with("figure", difference.figure().name())
                 .with("unit", unit(difference.figure()))
@@ -101,7 +101,7 @@ final class ComparisonJson {
                 .with("shown", isShown);
     }
 
-    private static String unit(Figure figure) {
+    private static String unit(ComparedMetric figure) {
         return switch (figure.unit()) {
             case TIME -> "ns";
             case SHARE -> "share";

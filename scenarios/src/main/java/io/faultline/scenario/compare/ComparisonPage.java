@@ -5,11 +5,11 @@ import io.faultline.model.Kind;
 import io.faultline.report.CampaignHtml;
 import io.faultline.report.CampaignHtml.Banner;
 import io.faultline.report.html.Html;
-import io.faultline.report.html.SharedClock;
-import io.faultline.report.html.SharedClock.Told;
+import io.faultline.report.html.SynchronizedTimelines;
+import io.faultline.report.html.SynchronizedTimelines.Told;
 import io.faultline.report.text.Quantity;
 import io.faultline.scenario.compare.Comparison.Failures;
-import io.faultline.scenario.compare.RunPage.Event;
+import io.faultline.scenario.compare.StoredTimeline.Event;
 import io.faultline.scenario.store.StoredRuns;
 import io.faultline.scenario.store.StoredRuns.Made;
 import io.faultline.scenario.store.StoredRuns.Row;
@@ -27,7 +27,8 @@ import java.util.Optional;
 ///
 /// @param before the timeline of the base run, if single runs are compared and it has one
 /// @param after the timeline of the new run
-record ComparisonPage(Comparison comparison, Optional<RunPage> before, Optional<RunPage> after) {
+record ComparisonPage(
+        Comparison comparison, Optional<StoredTimeline> before, Optional<StoredTimeline> after) {
 
     private static final int MOST_ROWS = 30;
     private static final int MOST_FINDINGS = 6;
@@ -38,8 +39,12 @@ record ComparisonPage(Comparison comparison, Optional<RunPage> before, Optional<
         boolean isRun = comparison.pairing().before().made() == Made.RUN;
         return new ComparisonPage(
                 comparison,
-                isRun ? RunPage.beside(comparison.pairing().before().path()) : Optional.empty(),
-                isRun ? RunPage.beside(comparison.pairing().after().path()) : Optional.empty());
+                isRun
+                        ? StoredTimeline.beside(comparison.pairing().before().path())
+                        : Optional.empty(),
+                isRun
+                        ? StoredTimeline.beside(comparison.pairing().after().path())
+                        : Optional.empty());
     }
 
     String html() {
@@ -48,7 +53,7 @@ record ComparisonPage(Comparison comparison, Optional<RunPage> before, Optional<
             return CampaignHtml.page(title, html -> fill(Optional.empty(), html));
         }
         var both =
-                new SharedClock(
+                new SynchronizedTimelines(
                         List.of(told("Base", before.get()), told("New", after.get())), alike());
         return both.page(title, html -> fill(Optional.of(both), html));
     }
@@ -62,11 +67,11 @@ record ComparisonPage(Comparison comparison, Optional<RunPage> before, Optional<
                 .toList();
     }
 
-    private static Told told(String name, RunPage page) {
+    private static Told told(String name, StoredTimeline page) {
         return new Told(name, page.data(), page.end());
     }
 
-    private void fill(Optional<SharedClock> timelines, Html html) {
+    private void fill(Optional<SynchronizedTimelines> timelines, Html html) {
         banner(html);
         new ImpactComparison(comparison.pairing()).table().ifPresent(table -> table.write(html));
         html.raw("<div class=\"pair\">");
@@ -82,7 +87,7 @@ record ComparisonPage(Comparison comparison, Optional<RunPage> before, Optional<
         settings(html);
         comparison.logs().ifPresent(logs -> logs.write(html));
         if (timelines.isPresent()) {
-            fork(Fork.of(before.orElseThrow(), after.orElseThrow()), html);
+            fork(FirstDivergence.of(before.orElseThrow(), after.orElseThrow()), html);
             CampaignHtml.section("Aligned timelines", html);
             timelines.get().write(html);
         } else if (comparison.pairing().before().made() == Made.RUN) {
@@ -204,7 +209,7 @@ record ComparisonPage(Comparison comparison, Optional<RunPage> before, Optional<
         html.raw("</div>\n");
     }
 
-    private static void fork(Fork fork, Html html) {
+    private static void fork(FirstDivergence fork, Html html) {
         CampaignHtml.section("First divergence", html);
         if (fork.isNone()) {
             html.element("p", "None: both reports show the same events.");

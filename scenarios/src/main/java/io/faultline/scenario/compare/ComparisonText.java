@@ -137,9 +137,9 @@ record ComparisonText(Comparison comparison) {
                         + findings.map(it -> ": " + it.getKey() + ", " + it.getValue()).orElse("");
     }
 
-    private static String sentence(Difference difference) {
+    private static String sentence(PairedDifference difference) {
         var figure = difference.figure();
-        if (figure.equals(Figure.FAILING)) {
+        if (figure.equals(ComparedMetric.FAILING)) {
             return "%s of runs fail, previously %s"
                     .formatted(figure.written(difference.to()), figure.written(difference.from()));
         }
@@ -243,7 +243,7 @@ record ComparisonText(Comparison comparison) {
         }
     }
 
-    private static String[] cells(Difference difference) {
+    private static String[] cells(PairedDifference difference) {
         return Stream.concat(Stream.of(difference.figure().name()), difference.written().stream())
                 .toArray(String[]::new);
     }

@@ -114,8 +114,8 @@ record Pairing(
     }
 
     /// The values of a metric in the pairs in which both runs have it.
-    Difference difference(Figure figure) {
-        if (figure.equals(Figure.FAILING)) {
+    PairedDifference difference(ComparedMetric figure) {
+        if (figure.equals(ComparedMetric.FAILING)) {
             return difference(figure, Pairing::failing, Pairing::failing);
         }
         return difference(
@@ -132,8 +132,8 @@ record Pairing(
         return row.isOpen() ? Double.NaN : row.isFailure() ? 1 : 0;
     }
 
-    private Difference difference(
-            Figure figure, ToDoubleFunction<Row> ofBefore, ToDoubleFunction<Row> ofAfter) {
+    private PairedDifference difference(
+            ComparedMetric figure, ToDoubleFunction<Row> ofBefore, ToDoubleFunction<Row> ofAfter) {
         var valuesBefore = new ArrayList<Double>();
         var valuesAfter = new ArrayList<Double>();
         for (var runs : pairs) {
@@ -154,7 +154,7 @@ record Pairing(
                 valuesAfter.add(sumAfter / count);
             }
         }
-        return new Difference(figure, array(valuesBefore), array(valuesAfter));
+        return new PairedDifference(figure, array(valuesBefore), array(valuesAfter));
     }
 
     private static double[] array(List<Double> values) {

@@ -9,8 +9,8 @@ import io.faultline.scenario.campaign.Confidence;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 
-/// Renders `estimate.html`, the report of a rare-event [Estimate]: the probability, its confidence
-/// interval, and the number of runs that reached each splitting level.
+/// Renders `estimate.html`, the report of a rare-event [RareEventEstimate]: the probability, its
+/// confidence interval, and the number of runs that reached each splitting level.
 ///
 /// @param scenario the name of the scenario
 /// @param found the estimate so far; empty if no repetition is complete
@@ -19,7 +19,7 @@ import java.util.Optional;
 /// @param version the Faultline versions that executed the runs
 public record EstimatePage(
         String scenario,
-        Optional<Estimate> found,
+        Optional<RareEventEstimate> found,
         boolean isComplete,
         String command,
         String version) {
@@ -76,7 +76,7 @@ public record EstimatePage(
                         .orElse("A confidence interval requires more than one repetition."));
     }
 
-    private void facts(Estimate estimate, Html html) {
+    private void facts(RareEventEstimate estimate, Html html) {
         var facts = new LinkedHashMap<String, String>();
         facts.put("Event", estimate.peril().name());
         if (!isComplete) {
@@ -87,14 +87,14 @@ public record EstimatePage(
         CampaignHtml.facts(facts, html);
     }
 
-    private static String worth(Estimate estimate) {
+    private static String worth(RareEventEstimate estimate) {
         return estimate.worth()
                 .filter(_ -> !estimate.isPlain())
                 .map(worth -> ", equivalent to " + Quantity.count(worth) + " independent runs")
                 .orElse("");
     }
 
-    private static void steps(Estimate estimate, Html html) {
+    private static void steps(RareEventEstimate estimate, Html html) {
         CampaignHtml.section("Steps towards the event", html);
         html.raw("<div class=\"card\"><div class=\"scroll\"><table class=\"numbers steps\">");
         html.raw("<thead><tr><th>Step</th><th class=\"number\">Runs</th>");

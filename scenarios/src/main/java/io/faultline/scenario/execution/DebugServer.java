@@ -5,7 +5,7 @@ import io.faultline.kernel.Progress;
 import io.faultline.kernel.SimTime;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.execution.JdwpConnection.Packet;
-import io.faultline.scenario.worker.Running;
+import io.faultline.scenario.worker.SimulationHandle;
 
 import java.io.Closeable;
 import java.io.IOException;
@@ -36,7 +36,7 @@ public final class DebugServer implements AutoCloseable {
     private final ServerSocket forDebugger;
     private final ServerSocket forAgent;
     private final List<Closeable> sockets = new ArrayList<>();
-    private final CompletableFuture<Running> simulation = new CompletableFuture<>();
+    private final CompletableFuture<SimulationHandle> simulation = new CompletableFuture<>();
     private boolean isClosed;
     private volatile boolean hasStopped;
     private volatile boolean wasTerminated;
@@ -86,9 +86,9 @@ public final class DebugServer implements AutoCloseable {
 
     /// Notifies a watcher of the simulation. An interrupt also disconnects the debugger, because a
     /// suspended worker cannot stop its run.
-    void watch(Running running, Run.Watcher watcher) {
+    void watch(SimulationHandle running, Run.Watcher watcher) {
         var debugged =
-                new Running() {
+                new SimulationHandle() {
                     @Override
                     public Progress progress() {
                         return running.progress();

@@ -2,7 +2,7 @@ package io.faultline.scenario.execution;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
-import io.faultline.model.Changed;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.runtime.patch.PatchedJdk;
 import io.faultline.report.chart.ClusterMap;
 import io.faultline.scenario.Run;
@@ -14,8 +14,8 @@ import io.faultline.scenario.program.CacheEntry;
 import io.faultline.scenario.program.ProgramSettings;
 import io.faultline.scenario.program.TransformedClassFiles;
 import io.faultline.scenario.worker.AbandonedJobException;
-import io.faultline.scenario.worker.Job;
-import io.faultline.scenario.worker.WorkerPool;
+import io.faultline.scenario.worker.WorkerJob;
+import io.faultline.scenario.worker.WorkerJvmPool;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,7 +28,7 @@ import java.util.Optional;
 
 /// Executes simulations in worker JVMs, whose patched JDK runs programs in virtual time. Each
 /// worker executes one run at a time.
-final class ForkedRunner implements Runner {
+final class ForkedRunner implements SimulationRunner {
 
     private static final long MIN_TIMEOUT_SECONDS = 60;
     private static final long MAX_TIMEOUT_SECONDS = 600;
@@ -36,14 +36,14 @@ final class ForkedRunner implements Runner {
     private static final Path HUGE_PAGES = Path.of("/sys/kernel/mm/transparent_hugepage");
 
     /// Started when the first program runs.
-    private static WorkerPool all;
+    private static WorkerJvmPool all;
 
     @Override
     public SimulationOutput run(Scenario scenario, Run.Options options) {
         return run(RunJob.of(scenario, options), options);
     }
 
-    private static SimulationOutput run(Job<SimulationOutput> job, Run.Options options) {
+    private static SimulationOutput run(WorkerJob<SimulationOutput> job, Run.Options options) {
         try {
             return (options.isFresh() ? all().fresh() : all())
                     .run(
@@ -82,7 +82,7 @@ final class ForkedRunner implements Runner {
         var traced =
                 DeterminismCheck.ofOutputs(agenda ->
                         run(RunJob.of(drawn, options.on(agenda)).tracingCalls(), options));
-        return Changed.in(check, "observation", traced.observation().or(check::observation));
+        return RecordCopier.in(check, "observation", traced.observation().or(check::observation));
     }
 
     @Override
@@ -107,9 +107,9 @@ final class ForkedRunner implements Runner {
         return false;
     }
 
-    private static synchronized WorkerPool all() {
+    private static synchronized WorkerJvmPool all() {
         if (all == null) {
-            all = new WorkerPool(() -> options(System.getProperty("os.name")));
+            all = new WorkerJvmPool(() -> options(System.getProperty("os.name")));
         }
         return all;
     }

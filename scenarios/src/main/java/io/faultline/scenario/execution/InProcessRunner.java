@@ -25,7 +25,7 @@ import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.execution.AbortWatch.Ended;
 import io.faultline.scenario.program.ProgramDirectories;
-import io.faultline.scenario.worker.Running;
+import io.faultline.scenario.worker.SimulationHandle;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,15 +35,16 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /// Executes simulations in this JVM: builds the world, plans the faults and actions, and runs the
 /// events. A worker JVM uses it too, to run programs.
-public final class InProcessRunner implements Runner {
+public final class InProcessRunner implements SimulationRunner {
 
     @Override
     public SimulationOutput run(Scenario scenario, Run.Options options) {
-        return run(scenario, options, Stops.none(), false);
+        return run(scenario, options, InspectionPoints.none(), false);
     }
 
     /// @param tracesCalls whether the trace has every system call of native programs
-    SimulationOutput run(Scenario scenario, Run.Options options, Stops stops, boolean tracesCalls) {
+    SimulationOutput run(
+            Scenario scenario, Run.Options options, InspectionPoints stops, boolean tracesCalls) {
         var ready = ready(scenario, options.alteration(), options.replay(), options.agenda());
         if (scenario.programs().isEmpty()) {
             return run(scenario, options, ready, stops);
@@ -60,7 +61,7 @@ public final class InProcessRunner implements Runner {
     }
 
     private static SimulationOutput run(
-            Scenario scenario, Run.Options options, Ready ready, Stops stops) {
+            Scenario scenario, Run.Options options, Ready ready, InspectionPoints stops) {
         var alteration = options.alteration();
         var simulation = ready.simulation;
         var memory = new MemoryWatch(simulation);
@@ -73,7 +74,7 @@ public final class InProcessRunner implements Runner {
         var refusal = Optional.<String>empty();
         Ended ended;
         try {
-            options.watcher().runs(Running.of(simulation));
+            options.watcher().runs(SimulationHandle.of(simulation));
             alteration.reroll().ifPresent(reroll -> reroll(ready, reroll));
             ended =
                     ready.clients.run(

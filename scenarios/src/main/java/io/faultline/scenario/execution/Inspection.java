@@ -4,8 +4,8 @@ import io.faultline.kernel.SimTime;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.worker.AbandonedJobException;
-import io.faultline.scenario.worker.Running;
-import io.faultline.scenario.worker.WorkerPool;
+import io.faultline.scenario.worker.SimulationHandle;
+import io.faultline.scenario.worker.WorkerJvmPool;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -39,10 +39,10 @@ public final class Inspection {
 
     /// Whether a scenario has threads to inspect. A model has none.
     public static boolean isPossible(Scenario scenario) {
-        return Runner.of(scenario) instanceof ForkedRunner;
+        return SimulationRunner.of(scenario) instanceof ForkedRunner;
     }
 
-    /// Like [Runner#run].
+    /// Like [SimulationRunner#run].
     public SimulationOutput run(Scenario scenario, Run.Options options) {
         var job =
                 new InspectionJob(
@@ -53,7 +53,7 @@ public final class Inspection {
         var jvmOptions = new ArrayList<>(ForkedRunner.options(System.getProperty("os.name")));
         debugServer.ifPresent(server -> jvmOptions.addAll(server.start()));
         try {
-            var output = WorkerPool.runOnce(jvmOptions, job, running -> watch(running, options));
+            var output = WorkerJvmPool.runOnce(jvmOptions, job, running -> watch(running, options));
             dumps = output.dumps();
             return output.simulation();
         } catch (AbandonedJobException _) {
@@ -61,7 +61,7 @@ public final class Inspection {
         }
     }
 
-    private void watch(Running running, Run.Options options) {
+    private void watch(SimulationHandle running, Run.Options options) {
         debugServer.ifPresentOrElse(
                 server -> server.watch(running, options.watcher()),
                 () -> options.watcher().runs(running));

@@ -1,8 +1,8 @@
 package io.faultline.scenario.execution;
 
 import io.faultline.kernel.SimTime;
-import io.faultline.scenario.worker.Job;
-import io.faultline.scenario.worker.Running;
+import io.faultline.scenario.worker.SimulationHandle;
+import io.faultline.scenario.worker.WorkerJob;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 /// @param debugAt the time at which a debugger takes over
 record InspectionJob(
         RunJob job, List<SimTime> dumpsAt, Optional<SimTime> debugAt, Optional<FileCopy> copy)
-        implements Job<InspectionJob.Output> {
+        implements WorkerJob<InspectionJob.Output> {
 
     record Output(SimulationOutput simulation, List<ThreadDump> dumps) {}
 
@@ -31,13 +31,13 @@ record InspectionJob(
     }
 
     @Override
-    public Output run(Consumer<Running> watcher) {
+    public Output run(Consumer<SimulationHandle> watcher) {
         var times = new ArrayList<>(dumpsAt);
         debugAt.ifPresent(times::add);
         copy.map(FileCopy::at).ifPresent(times::add);
         var dumps = new ArrayList<ThreadDump>();
         var stops =
-                new Stops(
+                new InspectionPoints(
                         times,
                         (now, world) -> {
                             if (dumpsAt.contains(now)) {

@@ -5,7 +5,7 @@ import io.faultline.kernel.Outcome;
 import io.faultline.kernel.Retelling;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Simulation;
-import io.faultline.model.Changed;
+import io.faultline.model.RecordCopier;
 import io.faultline.report.text.Quantity;
 
 import java.lang.ref.SoftReference;
@@ -101,8 +101,8 @@ final class ProgramMemory implements AutoCloseable {
             end = entry.time();
         }
         var last = end;
-        return Changed.in(
-                Changed.in(remains, "trace", prefix.trace(), "failure", Optional.empty()),
+        return RecordCopier.in(
+                RecordCopier.in(remains, "trace", prefix.trace(), "failure", Optional.empty()),
                 "diskLosses",
                 remains.diskLosses().stream().filter(it -> !it.time().isAfter(last)).toList(),
                 "outcome",

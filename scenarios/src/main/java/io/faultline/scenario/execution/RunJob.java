@@ -2,7 +2,7 @@ package io.faultline.scenario.execution;
 
 import io.faultline.kernel.Agenda;
 import io.faultline.kernel.SimTime;
-import io.faultline.model.Changed;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.runtime.LoaderPool;
 import io.faultline.model.runtime.NativeCodeObserver;
 import io.faultline.model.runtime.TransformedClasses;
@@ -15,9 +15,9 @@ import io.faultline.scenario.ScenarioWriter;
 import io.faultline.scenario.Source;
 import io.faultline.scenario.program.OwnCode;
 import io.faultline.scenario.program.PreparedPrograms;
-import io.faultline.scenario.worker.Job;
-import io.faultline.scenario.worker.Running;
-import io.faultline.scenario.worker.SpoiledJvmException;
+import io.faultline.scenario.worker.SimulationHandle;
+import io.faultline.scenario.worker.TaintedJvmException;
+import io.faultline.scenario.worker.WorkerJob;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -39,13 +39,14 @@ record RunJob(
         String replay,
         Agenda agenda,
         boolean tracesCalls)
-        implements Job<SimulationOutput> {
+        implements WorkerJob<SimulationOutput> {
 
     static RunJob of(Scenario scenario, Run.Options options) {
         var whole =
                 scenario.programs()
                         .map(programs -> programs.with(PreparedPrograms.of(programs.code())))
-                        .map(programs -> Changed.in(scenario, "programs", Optional.of(programs)))
+                        .map(programs ->
+                                RecordCopier.in(scenario, "programs", Optional.of(programs)))
                         .orElse(scenario);
         return new RunJob(
                 ScenarioWriter.write(whole),
@@ -57,8 +58,8 @@ record RunJob(
     }
 
     @Override
-    public SimulationOutput run(Consumer<Running> watcher) {
-        return run(watcher, Stops.none());
+    public SimulationOutput run(Consumer<SimulationHandle> watcher) {
+        return run(watcher, InspectionPoints.none());
     }
 
     @Override
@@ -72,21 +73,21 @@ record RunJob(
     }
 
     /// The same run up to and including a time.
-    Job<SimulationOutput> until(SimTime last) {
+    WorkerJob<SimulationOutput> until(SimTime last) {
         return new Prefix(this, last);
     }
 
-    private record Prefix(RunJob job, SimTime last) implements Job<SimulationOutput> {
+    private record Prefix(RunJob job, SimTime last) implements WorkerJob<SimulationOutput> {
         @Override
-        public SimulationOutput run(Consumer<Running> watcher) {
-            return job.run(watcher, Stops.endingAfter(last));
+        public SimulationOutput run(Consumer<SimulationHandle> watcher) {
+            return job.run(watcher, InspectionPoints.endingAfter(last));
         }
     }
 
-    private SimulationOutput run(Consumer<Running> watcher, Stops stops) {
+    private SimulationOutput run(Consumer<SimulationHandle> watcher, InspectionPoints stops) {
         var remains =
                 LoaderPool.run(() -> simulate(watcher, stops), SimulationOutput::hasStopped)
-                        .orElseThrow(SpoiledJvmException::new);
+                        .orElseThrow(TaintedJvmException::new);
         if (remains.hasStopped()) {
             TransformedClasses.saveAll();
         }
@@ -94,7 +95,7 @@ record RunJob(
     }
 
     /// Runs the simulation, and leaves its programs in memory.
-    SimulationOutput simulate(Consumer<Running> watcher, Stops stops) {
+    SimulationOutput simulate(Consumer<SimulationHandle> watcher, InspectionPoints stops) {
         Thread.currentThread()
                 .setContextClassLoader(OwnCode.loader(places.stream().map(Path::of).toList()));
         var source = new Source("the scenario", scenario);

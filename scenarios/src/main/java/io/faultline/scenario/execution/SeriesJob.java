@@ -1,8 +1,8 @@
 package io.faultline.scenario.execution;
 
 import io.faultline.model.runtime.LoaderPool;
-import io.faultline.scenario.worker.Job;
-import io.faultline.scenario.worker.Running;
+import io.faultline.scenario.worker.SimulationHandle;
+import io.faultline.scenario.worker.WorkerJob;
 
 import java.util.function.Consumer;
 
@@ -11,10 +11,10 @@ import java.util.function.Consumer;
 ///
 /// The worker then no longer counts as fresh, so a run that corrupts it or runs out of memory is
 /// retried in another worker, with ordinary classes.
-record SeriesJob() implements Job<Boolean> {
+record SeriesJob() implements WorkerJob<Boolean> {
 
     @Override
-    public Boolean run(Consumer<Running> watcher) {
+    public Boolean run(Consumer<SimulationHandle> watcher) {
         LoaderPool.expectSeries();
         return true;
     }

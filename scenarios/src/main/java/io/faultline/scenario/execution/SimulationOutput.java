@@ -4,8 +4,8 @@ import io.faultline.kernel.Outcome;
 import io.faultline.kernel.Simulation;
 import io.faultline.kernel.SimulationException;
 import io.faultline.kernel.Trace;
-import io.faultline.model.cluster.Parting;
-import io.faultline.model.history.Requests;
+import io.faultline.model.cluster.NetworkPartitionState;
+import io.faultline.model.history.RecordedRequests;
 import io.faultline.model.runtime.disk.DiskLoss;
 import io.faultline.report.program.HangDumps;
 
@@ -43,9 +43,9 @@ public record SimulationOutput(
         Optional<String> refusal,
         Optional<Shortage> memory,
         Optional<String> flood,
-        List<Parting> partings,
+        List<NetworkPartitionState> partings,
         List<DiskLoss> diskLosses,
-        Requests requests,
+        RecordedRequests requests,
         HangDumps dumps) {
 
     /// An exhausted heap.
@@ -70,7 +70,7 @@ public record SimulationOutput(
                 Optional.empty(),
                 List.of(),
                 List.of(),
-                Requests.NONE,
+                RecordedRequests.NONE,
                 HangDumps.NONE);
     }
 

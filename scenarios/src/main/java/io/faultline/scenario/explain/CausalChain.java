@@ -35,7 +35,7 @@ import io.faultline.report.course.Authority;
 import io.faultline.report.course.Course;
 import io.faultline.report.program.Kills;
 import io.faultline.report.text.Quantity;
-import io.faultline.scenario.explain.Silence.Reason;
+import io.faultline.scenario.explain.SilenceAnalysis.Reason;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,11 +47,11 @@ import java.util.Optional;
 /// A step follows from the one before along the causes that the trace notes. Silence has no cause
 /// there, since nothing happens. So from a suspicion the chain goes on with what is true of the
 /// partition: if it is down, with its going down; else with what became of its messages since it
-/// was heard last, see [Silence]. If all that is known is that it is up and busy, the chain goes on
-/// with what a recovery did to it, or to the whole system, a short while ago. A wait for operations
-/// in flight comes of the pause; and what is done about failures, if the trace does not say what
-/// led to it, of the last failure before it. What elections, leases, clients and members that stop
-/// themselves come of is in [PartCauses].
+/// was heard last, see [SilenceAnalysis]. If all that is known is that it is up and busy, the chain
+/// goes on with what a recovery did to it, or to the whole system, a short while ago. A wait for
+/// operations in flight comes of the pause; and what is done about failures, if the trace does not
+/// say what led to it, of the last failure before it. What elections, leases, clients and members
+/// that stop themselves come of is in [TimeoutCauses].
 ///
 /// Not everything comes of a fault: where the network is the reason for silence all the time, the
 /// chain stands on that.
@@ -88,7 +88,7 @@ public record CausalChain(List<Step> steps, Optional<String> ground) {
             if (entry.what() instanceof ProgramObserved seen) {
                 return ProgramCauses.sentence(entry.actor(), seen);
             }
-            return wording.or(() -> Sentences.of(entry.what()))
+            return wording.or(() -> ObservationText.of(entry.what()))
                     .orElseGet(() ->
                             switch (entry.what()) {
                                 case OperationCompleted(var partition, var latency) ->
@@ -99,7 +99,7 @@ public record CausalChain(List<Step> steps, Optional<String> ground) {
                                         partition + " rejects an operation";
                                 case OperationLost(var partition) ->
                                         partition + " loses an operation";
-                                case OfPart part -> PartCauses.sentence(part);
+                                case OfPart part -> TimeoutCauses.sentence(part);
                                 default -> entry.what().toString();
                             });
         }
@@ -126,7 +126,8 @@ public record CausalChain(List<Step> steps, Optional<String> ground) {
     /// @param patience for how long a partition may be late because of what a recovery did to all
     /// @param silence says why partitions were not heard; without it that is not known of those
     ///   that are up
-    static CausalChain to(int index, Trace run, Duration patience, Optional<Silence> silence) {
+    static CausalChain to(
+            int index, Trace run, Duration patience, Optional<SilenceAnalysis> silence) {
         return to(index, Optional.empty(), run, patience, silence);
     }
 
@@ -136,7 +137,7 @@ public record CausalChain(List<Step> steps, Optional<String> ground) {
             Optional<Reason> known,
             Trace run,
             Duration patience,
-            Optional<Silence> silence) {
+            Optional<SilenceAnalysis> silence) {
         var trace = Authority.behind(run.get(index), run);
         var steps = new ArrayList<Step>();
         var entry = Optional.of(trace.get(index));
@@ -179,7 +180,7 @@ public record CausalChain(List<Step> steps, Optional<String> ground) {
     }
 
     private static Reason before(
-            Trace.Entry effect, Trace trace, Duration patience, Optional<Silence> silence) {
+            Trace.Entry effect, Trace trace, Duration patience, Optional<SilenceAnalysis> silence) {
         return switch (effect.what()) {
             case FaultInjected _ -> Reason.noted(Optional.empty());
             case StatusChanged change
@@ -202,7 +203,7 @@ public record CausalChain(List<Step> steps, Optional<String> ground) {
                 var touch = touch(partition, effect, trace, patience);
                 yield touch.isPresent()
                         ? Reason.noted(touch)
-                        : PartCauses.repeated(partition, effect, trace)
+                        : TimeoutCauses.repeated(partition, effect, trace)
                                 .orElse(Reason.noted(Optional.empty()));
             }
             case OperationLost(var partition) ->
@@ -214,12 +215,12 @@ public record CausalChain(List<Step> steps, Optional<String> ground) {
                                             what instanceof PartitionDown(var down, _)
                                                     && down.equals(partition)));
             case OperationRejected(var partition)
-                    when PartCauses.stop(partition, effect, trace).isPresent() ->
-                    Reason.noted(PartCauses.stop(partition, effect, trace));
+                    when TimeoutCauses.stop(partition, effect, trace).isPresent() ->
+                    Reason.noted(TimeoutCauses.stop(partition, effect, trace));
             case OperationRejected _, Quiesced _ ->
                     Reason.noted(last(trace, effect.index(), what -> what instanceof Paused));
             case OfPart part ->
-                    PartCauses.of(part, effect, trace).orElseGet(() -> noted(effect, trace));
+                    TimeoutCauses.of(part, effect, trace).orElseGet(() -> noted(effect, trace));
             default -> noted(effect, trace);
         };
     }
@@ -313,7 +314,7 @@ public record CausalChain(List<Step> steps, Optional<String> ground) {
             Trace.Entry effect,
             Trace trace,
             Duration patience,
-            Optional<Silence> silence) {
+            Optional<SilenceAnalysis> silence) {
         var cause = cause(effect, trace);
         boolean known =
                 cause.entry()
@@ -332,7 +333,7 @@ public record CausalChain(List<Step> steps, Optional<String> ground) {
             Trace.Entry effect,
             Trace trace,
             Duration patience,
-            Optional<Silence> silence) {
+            Optional<SilenceAnalysis> silence) {
         var truth =
                 last(
                         trace,

@@ -16,8 +16,8 @@ import io.faultline.model.recovery.Prevention;
 import io.faultline.report.diagnosis.LastFault;
 import io.faultline.report.diagnosis.Service;
 import io.faultline.scenario.Alteration;
-import io.faultline.scenario.Habit;
 import io.faultline.scenario.PlannedFault;
+import io.faultline.scenario.SuppressibleBehaviour;
 import io.faultline.scenario.explain.Consequences.Edge;
 import io.faultline.scenario.explain.Consequences.FaultAlignment;
 import io.faultline.scenario.explain.Consequences.Node;
@@ -53,7 +53,7 @@ import java.util.stream.Stream;
 /// chance of the others. A failure is prevented: for as long as the window an operator is at hand
 /// to heal the partition at the instant at which it would be declared failed, see [Prevention];
 /// what else would be said of that partition in that time is not judged then. What members and
-/// clients do by themselves, a [Habit], is left out of the scenario.
+/// clients do by themselves, a [SuppressibleBehaviour], is left out of the scenario.
 ///
 /// What is due to nothing by itself may be over-determined. Then all possible causes are taken away
 /// together, and all pairs of them; if no pair matters but all together do, those that are not
@@ -98,7 +98,7 @@ final class Counterfactuals {
     private record Planned(
             What what, int number, String text, List<PartitionId> targets, Trace.Entry entry) {
         static Optional<Planned> of(Trace.Entry entry, List<PlannedFault> faults) {
-            var text = Sentences.of(entry.what()).orElse("");
+            var text = ObservationText.of(entry.what()).orElse("");
             return switch (entry.what()) {
                 case FaultInjected injected ->
                         Optional.of(
@@ -111,10 +111,15 @@ final class Counterfactuals {
                 case ActionTaken(var number, _, _) ->
                         Optional.of(new Planned(What.ACTION, number, text, List.of(), entry));
                 case ElectionFailed _, LeaseExpired _, LeaderSteppedDown _ ->
-                        Optional.of(of(Habit.ELECTIONS, text, entry));
-                case SelfStopped _ -> Optional.of(of(Habit.SELF_STOPS, text, entry));
+                        Optional.of(of(SuppressibleBehaviour.ELECTIONS, text, entry));
+                case SelfStopped _ ->
+                        Optional.of(of(SuppressibleBehaviour.SELF_STOPS, text, entry));
                 case RequestRepeated _ ->
-                        Optional.of(of(Habit.REPETITIONS, "clients start retrying", entry));
+                        Optional.of(
+                                of(
+                                        SuppressibleBehaviour.REPETITIONS,
+                                        "clients start retrying",
+                                        entry));
                 default -> Optional.empty();
             };
         }
@@ -134,13 +139,13 @@ final class Counterfactuals {
             return nodes.isEmpty() ? "" : " of " + nodes;
         }
 
-        private static Planned of(Habit habit, String text, Trace.Entry entry) {
+        private static Planned of(SuppressibleBehaviour habit, String text, Trace.Entry entry) {
             return new Planned(What.HABIT, habit.ordinal(), text, List.of(), entry);
         }
 
         String name() {
             return what == What.HABIT
-                    ? Kind.name(Habit.values()[number])
+                    ? Kind.name(SuppressibleBehaviour.values()[number])
                     : Kind.name(what) + " " + number;
         }
 
@@ -343,12 +348,12 @@ final class Counterfactuals {
         var faults = new TreeSet<Integer>();
         var actions = new TreeSet<Integer>();
         var prevented = new ArrayList<Prevention>();
-        var habits = new TreeSet<Habit>();
+        var habits = new TreeSet<SuppressibleBehaviour>();
         for (int id : new TreeSet<>(without)) {
             if (isPlanned(id)) {
                 var left = planned.get(id);
                 if (left.what() == What.HABIT) {
-                    habits.add(Habit.values()[left.number()]);
+                    habits.add(SuppressibleBehaviour.values()[left.number()]);
                 } else {
                     (left.what() == What.FAULT ? faults : actions).add(left.number());
                 }

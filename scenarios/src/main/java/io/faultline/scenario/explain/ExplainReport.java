@@ -279,7 +279,7 @@ public record ExplainReport(Explanation explanation, String replay, int lines) {
     }
 
     private static String sentence(Trace.Entry entry) {
-        return Sentences.of(entry.what()).orElseGet(() -> entry.what().toString());
+        return ObservationText.of(entry.what()).orElseGet(() -> entry.what().toString());
     }
 
     /// It for programs.

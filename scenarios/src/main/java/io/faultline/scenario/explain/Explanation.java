@@ -46,7 +46,7 @@ public record Explanation(
     }
 
     private static CausalChain chain(int index, Scenario scenario, Original original) {
-        var terms = Silence.Terms.of(scenario);
+        var terms = SilenceAnalysis.Terms.of(scenario);
         var trace = original.trace();
         var loss =
                 ProgramCauses.of(trace.get(index), trace, original.run().result().clientHistory());
@@ -55,7 +55,7 @@ public record Explanation(
             return chain;
         }
         var until = original.trace().get(index).time().plus(terms.patience());
-        return CloserLook.at(scenario, original, until).chain(index, terms);
+        return DetailedRerun.at(scenario, original, until).chain(index, terms);
     }
 
     /// It with what caused what.

@@ -8,7 +8,7 @@ import io.faultline.report.Narration;
 import io.faultline.report.invariant.history.ClientHistory;
 import io.faultline.report.invariant.history.Durability;
 import io.faultline.scenario.explain.CausalChain.Link;
-import io.faultline.scenario.explain.Silence.Reason;
+import io.faultline.scenario.explain.SilenceAnalysis.Reason;
 
 import java.util.Optional;
 

@@ -26,7 +26,7 @@ import java.util.OptionalInt;
 /// @param since when what is to be explained began: the time of the observation that the judgement
 ///   points at, or the beginning of what was diagnosed
 /// @param witness the index of the observation that the judgement points at; if it points at none,
-///   of the one that [Witness] chooses
+///   of the one that [WitnessSelector] chooses
 public record Subject(CheckId check, String finding, SimTime since, OptionalInt witness) {
 
     public String name() {
@@ -51,7 +51,8 @@ public record Subject(CheckId check, String finding, SimTime since, OptionalInt 
         var trace = result.reading();
         var pointed =
                 isBreach(judgement) ? breach(judgement, scenario, trace) : judgement.witness();
-        var witness = pointed.isPresent() ? pointed : Witness.of(judgement, scenario, trace);
+        var witness =
+                pointed.isPresent() ? pointed : WitnessSelector.of(judgement, scenario, trace);
         var since =
                 witness.isPresent()
                         ? trace.get(witness.getAsInt()).time()

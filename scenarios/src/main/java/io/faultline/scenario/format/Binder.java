@@ -7,8 +7,8 @@ import static io.faultline.scenario.format.Component.raw;
 import io.faultline.kernel.random.Distribution;
 import io.faultline.model.Door;
 import io.faultline.model.Kind;
+import io.faultline.model.RegexLiteral;
 import io.faultline.model.Shorthand;
-import io.faultline.model.Sought;
 import io.faultline.model.Unlimited;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.report.text.Quantity;
@@ -44,7 +44,7 @@ public final class Binder {
     private final Scalars scalars;
     private final Bindings bindings = new Bindings();
     private final Tables tables;
-    private final Measured measured;
+    private final EmpiricalDistributionReader measured;
     private final FormatVersion version;
     private final Map<String, String> implied = new LinkedHashMap<>();
     private NodeGroups groups = _ -> List.of();
@@ -54,21 +54,21 @@ public final class Binder {
 
     /// One that knows no files.
     public Binder(Problems problems) {
-        this(problems, Inputs.none(problems));
+        this(problems, DataFiles.none(problems));
     }
 
     /// @param inputs the files that are named in the tree
-    public Binder(Problems problems, Inputs inputs) {
+    public Binder(Problems problems, DataFiles inputs) {
         this(problems, inputs, FormatVersion.newest(""));
     }
 
     /// @param inputs the files that are named in the tree
     /// @param version what the tree is to be read as
-    public Binder(Problems problems, Inputs inputs, FormatVersion version) {
+    public Binder(Problems problems, DataFiles inputs, FormatVersion version) {
         this.problems = problems;
         this.version = version;
         this.tables = new Tables(inputs, problems);
-        this.measured = new Measured(inputs, problems);
+        this.measured = new EmpiricalDistributionReader(inputs, problems);
         this.scalars = new Scalars(problems);
     }
 
@@ -133,7 +133,7 @@ public final class Binder {
             return pattern((Class<?>) argument(type), node, path, label);
         } else if (Scalars.isScalar(raw)) {
             var value =
-                    raw == Distribution.class && Measured.isFile(node)
+                    raw == Distribution.class && EmpiricalDistributionReader.isFile(node)
                             ? measured.read((Scalar) node)
                             : scalars.value(raw, node, label);
             return value.isPresent() ? value.get() : FAILED;
@@ -625,7 +625,7 @@ public final class Binder {
         var value = value(component.type(), given.value(), path, given.name());
         try {
             return value instanceof String text
-                    ? Sought.in(text).<Object>map(Function.identity()).orElse(text)
+                    ? RegexLiteral.in(text).<Object>map(Function.identity()).orElse(text)
                     : value;
         } catch (IllegalArgumentException e) {
             problems.add(given.value().place(), e.getMessage());

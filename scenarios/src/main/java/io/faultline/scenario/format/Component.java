@@ -1,6 +1,6 @@
 package io.faultline.scenario.format;
 
-import io.faultline.model.Others;
+import io.faultline.model.RemainingKeys;
 import io.faultline.model.Setting;
 import io.faultline.model.Table;
 import io.faultline.model.Unlimited;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 /// @param family what a member of its family is called if the component is [Inline]; else empty
 /// @param table the key by which a file may be given instead, if it is a [Table]; else empty
 /// @param hasOthers whether it has no key of its own, but takes all that no other component has:
-///   see [Others]
+///   see [RemainingKeys]
 /// @param path the accessors that lead to it; more than one if it is part of an [Unwrapped] record
 public record Component(
         String name,
@@ -84,7 +84,7 @@ public record Component(
                 component.isAnnotationPresent(Table.class)
                         ? component.getAnnotation(Table.class).value()
                         : "",
-                component.isAnnotationPresent(Others.class),
+                component.isAnnotationPresent(RemainingKeys.class),
                 List.of(accessible(component.getAccessor())));
     }
 

@@ -89,7 +89,7 @@ record Csv(char separator, List<Scalar> header, List<List<Scalar>> rows) {
                 if (counts(record)) {
                     var cells =
                             record.getFields().stream()
-                                    .map(field -> Formulas.unguarded(stripped(field)))
+                                    .map(field -> CsvFormulaEscaping.unguarded(stripped(field)))
                                     .toList();
                     row.accept(record.getStartingLineNumber(), cells);
                 }
@@ -129,7 +129,7 @@ record Csv(char separator, List<Scalar> header, List<List<Scalar>> rows) {
             int next = line.indexOf(separator, at + text.length());
             from = next < 0 ? line.length() : next + 1;
             var place = new Place(file, number, at + 1, line, "");
-            cells.add(new Scalar(place, Formulas.unguarded(text), Yaml.Type.TEXT));
+            cells.add(new Scalar(place, CsvFormulaEscaping.unguarded(text), Yaml.Type.TEXT));
         }
         return cells;
     }

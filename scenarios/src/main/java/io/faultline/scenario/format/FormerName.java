@@ -11,9 +11,9 @@ import io.faultline.model.observation.Observed.StatusChanged;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 
-/// Legacy observation names that scenario files may still use, as in
-/// `view-changed: { to: failed }`. Each is an alias for a current observation kind, restricted to
-/// the observations of controllers that are not in charge, such as handlers.
+/// Legacy observation names that scenario files may still use, as in `view-changed: { to: failed
+/// }`. Each is an alias for a current observation kind, restricted to the observations of
+/// controllers that are not in charge, such as handlers.
 ///
 /// A record's components are the fields that a file may match, named as in the current kind.
 sealed interface FormerName {

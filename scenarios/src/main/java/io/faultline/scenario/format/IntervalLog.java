@@ -2,7 +2,7 @@ package io.faultline.scenario.format;
 
 import io.faultline.report.HistogramLogs;
 import io.faultline.report.text.Quantity;
-import io.faultline.scenario.format.Inputs.Input;
+import io.faultline.scenario.format.DataFiles.Input;
 
 import org.HdrHistogram.AbstractHistogram;
 import org.HdrHistogram.DoubleHistogram;
@@ -28,7 +28,8 @@ import java.util.regex.Pattern;
 ///
 /// @param unit the unit of the values, if the scenario specifies it
 /// @param wanted the tag of the intervals to merge; empty for the untagged ones
-record IntervalLog(Inputs inputs, Input input, Optional<TimeUnit> unit, Optional<String> wanted) {
+record IntervalLog(
+        DataFiles inputs, Input input, Optional<TimeUnit> unit, Optional<String> wanted) {
 
     /// An interval ends with its histogram, and every encoding begins with these letters.
     private static final Pattern INTERVAL =

@@ -2,7 +2,7 @@ package io.faultline.scenario.format;
 
 import io.faultline.kernel.Observation;
 import io.faultline.model.Kind;
-import io.faultline.model.Sought;
+import io.faultline.model.RegexLiteral;
 import io.faultline.report.course.Aside;
 
 import java.util.Collections;
@@ -13,7 +13,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Some of the components of one kind of record, with the values that they shall have; written
-/// `status-changed: { partition: P1, to: failed }`. A text may be a [regular expression][Sought].
+/// `status-changed: { partition: P1, to: failed }`. A text may be a [regular
+/// expression][RegexLiteral].
 ///
 /// @param <T> the sealed family that the kind belongs to
 /// @param kind the kind, one of the records that the family permits
@@ -79,7 +80,7 @@ public record Pattern<T>(Class<? extends T> kind, Map<String, Object> values) {
     }
 
     private static boolean isMeant(Object wanted, Object value) {
-        return wanted instanceof Sought sought ? sought.matches(value) : wanted.equals(value);
+        return wanted instanceof RegexLiteral sought ? sought.matches(value) : wanted.equals(value);
     }
 
     /// A record as a pattern of this kind would have to be written to match it, as far as the

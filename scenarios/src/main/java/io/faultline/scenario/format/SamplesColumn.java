@@ -101,12 +101,12 @@ record SamplesColumn(
 
     /// Whether a column has times at all.
     private boolean has(int column) {
-        return values(column).stream().anyMatch(text -> Times.number(text).isPresent());
+        return values(column).stream().anyMatch(text -> TimeParser.number(text).isPresent());
     }
 
     /// Whether a column has numbers without a unit.
     private boolean plain(int column) {
-        return values(column).stream().anyMatch(Decimals.NUMBER.asMatchPredicate());
+        return values(column).stream().anyMatch(DecimalSeparator.NUMBER.asMatchPredicate());
     }
 
     private int withLatencies(int column) {

@@ -3,8 +3,8 @@ package io.faultline.scenario.format;
 import io.faultline.model.Table;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.report.text.Quantity;
-import io.faultline.scenario.format.Inputs.Input;
-import io.faultline.scenario.format.Times.Moment;
+import io.faultline.scenario.format.DataFiles.Input;
+import io.faultline.scenario.format.TimeParser.Moment;
 import io.faultline.scenario.format.Yaml.Entry;
 import io.faultline.scenario.format.Yaml.Mapping;
 import io.faultline.scenario.format.Yaml.Scalar;
@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 ///
 /// Times may be dates, or count from 1970; then they count from the first of them in the end. Hosts
 /// with names of their own become nodes. Whatever is wrong with many rows is said once.
-record Tables(Inputs inputs, Problems problems) {
+record Tables(DataFiles inputs, Problems problems) {
 
     private static final Set<String> MISSING =
             Set.of(
@@ -448,10 +448,10 @@ record Tables(Inputs inputs, Problems problems) {
             private final List<Scalar> header;
             private final List<List<Scalar>> rows;
             private final List<Map<Column, Scalar>> values;
-            private final Decimals decimals;
-            private final Dates dates;
-            private final Times times;
-            private final Map<Column, Times> counted = new LinkedHashMap<>();
+            private final DecimalSeparator decimals;
+            private final DateNormalizer dates;
+            private final TimeParser times;
+            private final Map<Column, TimeParser> counted = new LinkedHashMap<>();
             private final Map<Column, Integer> lengths = new LinkedHashMap<>();
 
             Clock(
@@ -463,15 +463,15 @@ record Tables(Inputs inputs, Problems problems) {
                 this.rows = rows;
                 this.values = values;
                 this.decimals = decimals(csv);
-                this.dates = Dates.of(times().map(Scalar::text).toList());
-                this.times = new Times(decimals, file.unit());
+                this.dates = DateNormalizer.of(times().map(Scalar::text).toList());
+                this.times = new TimeParser(decimals, file.unit());
                 for (var column : columns) {
                     counted.put(column, timesOf(find(header, column.names())));
                     lengths.put(column, find(header, column.lengths()));
                 }
             }
 
-            private Decimals decimals(Csv csv) {
+            private DecimalSeparator decimals(Csv csv) {
                 var positions =
                         columns.stream()
                                 .filter(Column::isTime)
@@ -482,17 +482,17 @@ record Tables(Inputs inputs, Problems problems) {
                 var numbers =
                         rows.stream()
                                 .flatMap(row -> positions.stream().map(at -> row.get(at).text()))
-                                .flatMap(text -> Times.number(text).stream())
+                                .flatMap(text -> TimeParser.number(text).stream())
                                 .toList();
-                return Decimals.of(numbers, csv.separator());
+                return DecimalSeparator.of(numbers, csv.separator());
             }
 
             /// How the times of a column are read: its name may say what they count.
-            private Times timesOf(int at) {
+            private TimeParser timesOf(int at) {
                 return at < 0
                         ? times
                         : unitOf(header.get(at))
-                                .map(unit -> new Times(decimals, unit))
+                                .map(unit -> new TimeParser(decimals, unit))
                                 .orElse(times);
             }
 
@@ -540,7 +540,7 @@ record Tables(Inputs inputs, Problems problems) {
                     return List.of();
                 }
                 var all = moments.stream().flatMap(row -> row.values().stream()).toList();
-                boolean isDated = Times.countFrom1970(all);
+                boolean isDated = TimeParser.countFrom1970(all);
                 var start = start(all, isDated);
                 int over = 0;
                 int empty = 0;
@@ -569,7 +569,7 @@ record Tables(Inputs inputs, Problems problems) {
                                     column,
                                     new Scalar(
                                             place,
-                                            Times.print(time.max(BigDecimal.ZERO)),
+                                            TimeParser.print(time.max(BigDecimal.ZERO)),
                                             Yaml.Type.TEXT));
                         }
                     }
@@ -622,29 +622,30 @@ record Tables(Inputs inputs, Problems problems) {
                 if (file.start().isPresent()) {
                     var given = times.read(file.start().get().text());
                     var both = Stream.concat(all.stream(), Stream.of(given)).toList();
-                    if (Times.countFrom1970(both) != isDated) {
+                    if (TimeParser.countFrom1970(both) != isDated) {
                         throw new IllegalArgumentException(
                                 "start must have the same format as the times in the file; got %s"
                                         .formatted(file.start().get()));
                     }
-                    return isDated ? Times.epoch(given.nanos()) : given.nanos();
+                    return isDated ? TimeParser.epoch(given.nanos()) : given.nanos();
                 }
                 var first =
                         all.stream()
                                 .map(Moment::nanos)
-                                .map(Times::epoch)
+                                .map(TimeParser::epoch)
                                 .min(BigDecimal::compareTo)
                                 .filter(_ -> isDated);
                 first.ifPresent(nanos ->
                         remark(
                                 "the fault begins with the first outage, at %s; set 'start' to change this"
-                                                .formatted(Times.date(nanos))
+                                                .formatted(TimeParser.date(nanos))
                                         + ""));
                 return first.orElse(BigDecimal.ZERO);
             }
 
             private static BigDecimal since(BigDecimal start, Moment moment, boolean isDated) {
-                return (isDated ? Times.epoch(moment.nanos()) : moment.nanos()).subtract(start);
+                return (isDated ? TimeParser.epoch(moment.nanos()) : moment.nanos())
+                        .subtract(start);
             }
         }
     }

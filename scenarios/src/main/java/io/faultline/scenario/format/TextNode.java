@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// A YAML syntax tree node with its exact position in the source text, which [Insertion] uses to
+/// A YAML syntax tree node with its exact position in the source text, which [YamlEditor] uses to
 /// edit files in place. Unlike in the parser library's tree, an alias is a separate node with its
 /// own position.
 ///

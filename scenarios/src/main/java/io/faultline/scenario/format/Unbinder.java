@@ -1,8 +1,8 @@
 package io.faultline.scenario.format;
 
 import io.faultline.model.Kind;
+import io.faultline.model.RegexLiteral;
 import io.faultline.model.Shorthand;
-import io.faultline.model.Sought;
 import io.faultline.model.Unlimited;
 import io.faultline.scenario.format.Yaml.Entry;
 import io.faultline.scenario.format.Yaml.Mapping;
@@ -73,7 +73,7 @@ public final class Unbinder {
     private Yaml value(Object value) {
         return switch (value) {
             case String text -> new Scalar(NOWHERE, text, Yaml.Type.TEXT);
-            case Sought sought -> new Scalar(NOWHERE, sought.toString(), Yaml.Type.TEXT);
+            case RegexLiteral sought -> new Scalar(NOWHERE, sought.toString(), Yaml.Type.TEXT);
             case Literal(var text) -> literal(text);
             case Boolean truth -> new Scalar(NOWHERE, truth.toString(), Yaml.Type.BOOLEAN);
             case Integer number -> new Scalar(NOWHERE, number.toString(), Yaml.Type.INTEGER);

@@ -118,9 +118,9 @@ public final class YamlReader {
         } catch (Refused refused) {
             problems.add(refused.place, refused.getMessage());
         } catch (MarkedYamlEngineException e) {
-            var blank = new Blanks(file, lines).first();
+            var blank = new InvisibleCharacters(file, lines).first();
             if (blank.isPresent()) {
-                problems.add(blank.get(), Blanks.message(blank.get()));
+                problems.add(blank.get(), InvisibleCharacters.message(blank.get()));
                 return Optional.empty();
             }
             var mark = e.getProblemMark().or(e::getContextMark);
@@ -191,15 +191,16 @@ public final class YamlReader {
         if (type.isEmpty()) {
             refuseTag(node);
         }
-        if (node.getScalarStyle() != ScalarStyle.PLAIN || !Blanks.isIn(node.getValue())) {
+        if (node.getScalarStyle() != ScalarStyle.PLAIN
+                || !InvisibleCharacters.isIn(node.getValue())) {
             return new Scalar(place(node), node.getValue(), type.orElse(Yaml.Type.REFUSED));
         }
         var place = place(node);
-        var blank = new Blanks(file, lines).at(place, node.getValue());
+        var blank = new InvisibleCharacters(file, lines).at(place, node.getValue());
         if (blank.isPresent()) {
-            throw new Refused(blank.get(), Blanks.message(blank.get()));
+            throw new Refused(blank.get(), InvisibleCharacters.message(blank.get()));
         }
-        var text = Blanks.stripped(node.getValue());
+        var text = InvisibleCharacters.stripped(node.getValue());
         return new Scalar(place, text, typeOf(text));
     }
 

@@ -114,7 +114,7 @@ final class Corpus {
     }
 
     /// Chooses a trigger for a new run.
-    Optional<Trigger> chooseTrigger(List<Trigger> candidates, Dice dice) {
+    Optional<Trigger> chooseTrigger(List<Trigger> candidates, PlanRandom dice) {
         return choose(
                 candidates,
                 (Usage usage) -> (usage.isScarce() ? SCARCE_WEIGHT : 1.0) * usage.runs / runs,
@@ -122,7 +122,7 @@ final class Corpus {
     }
 
     /// Chooses a moment to replay. Its trigger should be rare, since new runs reach the others.
-    Optional<Branch> chooseBranch(Predicate<Branch> isUsable, Dice dice) {
+    Optional<Branch> chooseBranch(Predicate<Branch> isUsable, PlanRandom dice) {
         if (entries.isEmpty()) {
             return Optional.empty();
         }
@@ -144,7 +144,7 @@ final class Corpus {
 
     /// A group is chosen first, so that verbose logs do not crowd out files and sockets.
     private Optional<Trigger> choose(
-            List<Trigger> candidates, ToDoubleFunction<Usage> merit, Dice dice) {
+            List<Trigger> candidates, ToDoubleFunction<Usage> merit, PlanRandom dice) {
         if (candidates.isEmpty()) {
             return Optional.empty();
         }

@@ -1,6 +1,6 @@
 package io.faultline.scenario.guidance;
 
-import io.faultline.model.Changed;
+import io.faultline.model.RecordCopier;
 import io.faultline.scenario.PlannedFault;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.format.Parameters;
@@ -35,17 +35,20 @@ public record GuidedPlan(
 
     /// The scenario of the run, in which nothing is left to generate.
     public Scenario applyTo(Scenario searched) {
-        return Changed.in(
+        return RecordCopier.in(
                 searched.withSeed(seed),
                 "programs",
                 searched.programs()
-                        .map(it -> variesLoad ? Changed.in(it, "varyLoad", Optional.of(true)) : it),
+                        .map(it ->
+                                variesLoad
+                                        ? RecordCopier.in(it, "varyLoad", Optional.of(true))
+                                        : it),
                 "faults",
                 faults(),
                 "swarm",
                 Optional.empty(),
                 "observe",
-                Changed.in(searched.observe(), "systemCalls", Optional.of(true)));
+                RecordCopier.in(searched.observe(), "systemCalls", Optional.of(true)));
     }
 
     /// The same changes, as `--set` takes them.

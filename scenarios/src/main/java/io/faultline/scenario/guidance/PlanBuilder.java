@@ -56,7 +56,7 @@ final class PlanBuilder {
 
     private final FaultSampler sampler;
     private final List<String> hostsWithFiles;
-    private final Dice dice;
+    private final PlanRandom dice;
     private final long earliest;
     private final long chaos;
     private final double tempo;
@@ -73,7 +73,7 @@ final class PlanBuilder {
             long earliest,
             Duration chaos,
             double pace,
-            Dice dice) {
+            PlanRandom dice) {
         this.sampler = sampler;
         this.hostsWithFiles = hostsWithFiles;
         this.dice = dice;
@@ -268,7 +268,7 @@ final class PlanBuilder {
     ///
     /// @param mustTakeEffect whether it has to be an immediate outage of named hosts
     /// @param peers the number of aimed faults in the plan
-    void addAimed(Aim aim, boolean mustTakeEffect, int peers) {
+    void addAimed(TriggerWindow aim, boolean mustTakeEffect, int peers) {
         int times = 1 + dice.random().nextInt(MAX_REPEATS - 1);
         double share =
                 AIMED_LOAD * (chaos - earliest) * Math.max(2, sampler.targets().size()) / peers;

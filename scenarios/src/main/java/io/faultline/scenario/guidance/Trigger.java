@@ -2,7 +2,7 @@ package io.faultline.scenario.guidance;
 
 import io.faultline.kernel.Observation;
 import io.faultline.kernel.random.Distribution;
-import io.faultline.model.Sought;
+import io.faultline.model.RegexLiteral;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.observation.Observed;
 import io.faultline.model.observation.ProgramObserved.PortClosed;
@@ -65,7 +65,8 @@ public record Trigger(Source source, String detail) {
     /// The trigger that an observation matches; empty if it has nothing constant to match.
     static Optional<Trigger> of(Observation what) {
         return switch (what) {
-            case Printed it -> Templates.line(it.line()).map(t -> new Trigger(Source.PRINTED, t));
+            case Printed it ->
+                    TriggerPatterns.line(it.line()).map(t -> new Trigger(Source.PRINTED, t));
             case FileCreated it -> file(Source.FILE_CREATED, it.file());
             case FileRenamed it -> file(Source.FILE_RENAMED, it.file());
             case FileDeleted it -> file(Source.FILE_DELETED, it.file());
@@ -79,7 +80,7 @@ public record Trigger(Source source, String detail) {
     }
 
     private static Optional<Trigger> file(Source source, String name) {
-        return Optional.of(new Trigger(source, Templates.file(name)));
+        return Optional.of(new Trigger(source, TriggerPatterns.file(name)));
     }
 
     private static Optional<Trigger> port(Source source, int port) {
@@ -93,7 +94,7 @@ public record Trigger(Source source, String detail) {
                 source.field,
                 "port".equals(source.field)
                         ? Integer.valueOf(detail)
-                        : Sought.in("/" + detail + "/").orElseThrow());
+                        : RegexLiteral.in("/" + detail + "/").orElseThrow());
         boolean namesHost = SystemCallObserved.class.isAssignableFrom(source.kind);
         host.filter(_ -> namesHost).ifPresent(it -> values.put("node", new NodeId(it)));
         return new After(new Pattern<>(source.kind, values), host.filter(_ -> !namesHost), delay);

@@ -2,5 +2,5 @@
 ///
 /// Each run yields [io.faultline.scenario.guidance.Feedback]. The
 /// [io.faultline.scenario.guidance.Corpus] keeps the plans that reached new coverage, and the
-/// [io.faultline.scenario.guidance.Guide] derives further plans from them.
+/// [io.faultline.scenario.guidance.GuidedPlanner] derives further plans from them.
 package io.faultline.scenario.guidance;

@@ -60,9 +60,12 @@ public record ResultsIndex(Path folder) {
     }
 
     String html() throws IOException {
-        var all = new ArrayList<Entry>();
+        var all = new ArrayList<IndexEntry>();
         collect(folder, 0, all);
-        all.sort(Comparator.comparing(Entry::time).reversed().thenComparing(Entry::folder));
+        all.sort(
+                Comparator.comparing(IndexEntry::time)
+                        .reversed()
+                        .thenComparing(IndexEntry::folder));
         var rows = new ArrayList<Row>();
         for (var entry : all.subList(0, Math.min(MOST_ROWS, all.size()))) {
             rows.add(new Row(entry, entry.outcome()));
@@ -70,17 +73,17 @@ public record ResultsIndex(Path folder) {
         return CampaignHtml.page("results", html -> fill(rows, all.size(), html));
     }
 
-    private record Row(Entry entry, Entry.Outcome outcome) {}
+    private record Row(IndexEntry entry, IndexEntry.Outcome outcome) {}
 
     /// Skips directories that are unreadable or deleted concurrently.
-    private static void collect(Path folder, int level, List<Entry> found) {
+    private static void collect(Path folder, int level, List<IndexEntry> found) {
         var below = new TreeMap<String, Path>();
         try (var files = Files.newDirectoryStream(folder)) {
             StreamSupport.stream(files.spliterator(), false)
                     .forEach(file -> below.put(file.getFileName().toString(), file));
-            var kind = Entry.Kind.of(below.keySet());
+            var kind = IndexEntry.Kind.of(below.keySet());
             if (kind.isPresent()) {
-                found.add(Entry.of(folder, kind.get()));
+                found.add(IndexEntry.of(folder, kind.get()));
                 if (level > 0) {
                     return;
                 }

@@ -247,13 +247,13 @@ final class ApplicationConfig {
     Optional<String> get(String name) {
         var missing = new ArrayList<String>();
         return raw(name)
-                .map(value -> Placeholders.resolve(value, this::raw, missing))
+                .map(value -> PropertyPlaceholders.resolve(value, this::raw, missing))
                 .filter(_ -> missing.isEmpty());
     }
 
     /// A value in which the missing variables are empty.
     String partial(String name) {
-        return Placeholders.resolve(raw(name).orElse(""), this::raw, new ArrayList<>());
+        return PropertyPlaceholders.resolve(raw(name).orElse(""), this::raw, new ArrayList<>());
     }
 
     private Optional<String> raw(String name) {
@@ -275,7 +275,7 @@ final class ApplicationConfig {
         var missing = new TreeSet<String>();
         properties.forEach((key, property) -> {
             if (!overridden.contains(key)) {
-                Placeholders.resolve(property.value(), this::raw, missing);
+                PropertyPlaceholders.resolve(property.value(), this::raw, missing);
             }
         });
         missing.removeIf(name -> !name.equals(name.toUpperCase(Locale.ROOT)));

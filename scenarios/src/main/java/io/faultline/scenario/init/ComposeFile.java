@@ -156,7 +156,7 @@ record ComposeFile(List<Service> services) {
         var missing = new ArrayList<String>();
         return Optional.ofNullable(value)
                 .map(it ->
-                        Placeholders.resolve(
+                        PropertyPlaceholders.resolve(
                                 it.toString().replace(":-", ":"), _ -> Optional.empty(), missing))
                 .filter(_ -> missing.isEmpty());
     }

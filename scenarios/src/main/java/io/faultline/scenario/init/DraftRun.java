@@ -12,7 +12,7 @@ import io.faultline.scenario.Run;
 import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.Source;
 import io.faultline.scenario.Vocabulary;
-import io.faultline.scenario.judge.FalseStart;
+import io.faultline.scenario.judge.StartupFailure;
 import io.faultline.scenario.log.HostLogs;
 
 import java.io.IOException;
@@ -175,7 +175,7 @@ final class DraftRun {
                         ? "list"
                         : draft.login(ClientDraft.NAME).steps().isEmpty() ? "write" : "setup";
         var thrown =
-                FalseStart.lastException(
+                StartupFailure.lastException(
                                 trace,
                                 host -> program(host).equals(draft.program().name),
                                 decisive.map(it -> it.witness().orElse(0)).orElse(0))

@@ -1,6 +1,6 @@
 package io.faultline.scenario.init;
 
-import io.faultline.model.Changed;
+import io.faultline.model.RecordCopier;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -109,7 +109,7 @@ record JsonType(
 
     /// The same type with another value of one component of its constraints.
     JsonType with(String constraint, Object value) {
-        return new JsonType(kind, fields, element, Changed.in(constraints, constraint, value));
+        return new JsonType(kind, fields, element, RecordCopier.in(constraints, constraint, value));
     }
 
     boolean isScalar() {

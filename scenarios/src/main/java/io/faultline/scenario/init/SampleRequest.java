@@ -1,7 +1,7 @@
 package io.faultline.scenario.init;
 
 import io.faultline.driver.IdFormat;
-import io.faultline.model.Changed;
+import io.faultline.model.RecordCopier;
 import io.faultline.scenario.init.JsonType.Kind;
 import io.faultline.scenario.init.JsonType.Use;
 
@@ -149,7 +149,7 @@ record SampleRequest(HttpRoute route) {
     /// its objects.
     private static JsonType sent(JsonType type) {
         if (type.kind() == Kind.ARRAY) {
-            return Changed.in(type, "element", type.element().map(SampleRequest::sent));
+            return RecordCopier.in(type, "element", type.element().map(SampleRequest::sent));
         }
         boolean isWrapper = type.fields().values().stream().noneMatch(JsonType::isScalar);
         var fields = new LinkedHashMap<String, JsonType>();
@@ -177,7 +177,7 @@ record SampleRequest(HttpRoute route) {
                                         : sent(field));
                     }
                 });
-        return Changed.in(type, "fields", fields);
+        return RecordCopier.in(type, "fields", fields);
     }
 
     private static Object value(

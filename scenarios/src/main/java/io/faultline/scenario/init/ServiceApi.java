@@ -1,6 +1,6 @@
 package io.faultline.scenario.init;
 
-import io.faultline.model.Changed;
+import io.faultline.model.RecordCopier;
 import io.faultline.scenario.program.ProjectModule;
 
 import java.io.IOException;
@@ -50,7 +50,7 @@ record ServiceApi(
     }
 
     private static HttpRoute below(String base, HttpRoute route) {
-        return Changed.in(route, "path", HttpRoute.join(base, route.path()));
+        return RecordCopier.in(route, "path", HttpRoute.join(base, route.path()));
     }
 
     private static HttpRoute completed(HttpRoute route, List<HttpRoute> described) {
@@ -59,7 +59,7 @@ record ServiceApi(
                         it.method().equals(route.method()) && route.path().endsWith(it.path()))
                 .max(Comparator.comparing(it -> it.path().length()))
                 .map(it ->
-                        Changed.in(
+                        RecordCopier.in(
                                 route,
                                 "body",
                                 it.body()

@@ -5,7 +5,7 @@ import io.faultline.report.verdict.Judgement;
 import java.util.List;
 
 /// One check of a finished run, which contributes results to its verdict. Checks are independent of
-/// each other; [Validity] then downgrades the results that the run does not support.
+/// each other; [InconclusiveRules] then downgrades the results that the run does not support.
 @FunctionalInterface
 interface Check {
 

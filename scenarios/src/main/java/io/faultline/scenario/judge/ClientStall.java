@@ -13,7 +13,8 @@ import java.util.Optional;
 import java.util.SequencedSet;
 
 /// A period in which a client waited for a response although no fault was active. The liveness
-/// check ([ProgressJudge]) compares it with a bound. It is usually one call, but may span retries.
+/// check ([ClientProgressCheck]) compares it with a bound. It is usually one call, but may span
+/// retries.
 ///
 /// @param period the enclosing fault-free period
 /// @param span from the first call to the response, or to when the client last waited

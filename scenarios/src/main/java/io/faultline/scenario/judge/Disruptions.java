@@ -14,7 +14,7 @@ import io.faultline.model.observation.Observed.NodeStopped;
 import io.faultline.model.observation.ProgramObserved.PortOpened;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
-import io.faultline.report.course.Strike;
+import io.faultline.report.course.InjectionId;
 import io.faultline.scenario.Programs;
 
 import java.util.ArrayList;
@@ -47,7 +47,7 @@ final class Disruptions {
     private final Map<String, Integer> exits = new HashMap<>();
     private final Map<String, Long> firstStarts = new HashMap<>();
     private final Map<String, Long> firstPorts = new HashMap<>();
-    private final Set<Strike> healed = new HashSet<>();
+    private final Set<InjectionId> healed = new HashSet<>();
 
     private final long end;
     private long firstFault;
@@ -61,7 +61,7 @@ final class Disruptions {
     Disruptions(Programs programs, Set<String> clients, Trace trace, long end) {
         this.end = end;
         firstFault = end;
-        trace.all(FaultHealed.class).map(Strike::of).forEach(healed::add);
+        trace.all(FaultHealed.class).map(InjectionId::of).forEach(healed::add);
         trace.only(
                         FaultInjected.class,
                         FaultHealed.class,
@@ -91,13 +91,13 @@ final class Disruptions {
         long now = entry.time().nanos();
         switch (entry.what()) {
             case FaultInjected fault -> {
-                var strike = Strike.of(fault);
+                var strike = InjectionId.of(fault);
                 begin(strike, now);
                 if (MOMENTARY.contains(fault.kind()) && !healed.contains(strike)) {
                     finish(strike, now);
                 }
             }
-            case FaultHealed fault -> finish(Strike.of(fault), now);
+            case FaultHealed fault -> finish(InjectionId.of(fault), now);
             case NodeCrashed(var node) -> down(node.name(), now);
             case NodeStopped(var node) -> down(node.name(), now);
             case NodeRestarted(var node, _) -> finish(new Down(node.name()), now);

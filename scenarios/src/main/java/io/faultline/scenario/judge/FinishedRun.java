@@ -4,7 +4,7 @@ import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.report.diagnosis.Finding;
 import io.faultline.report.diagnosis.History;
-import io.faultline.report.invariant.Mandates;
+import io.faultline.report.invariant.TermInvariants;
 import io.faultline.report.invariant.history.ClientHistory;
 import io.faultline.report.metric.Measurement;
 import io.faultline.report.verdict.Judgement;
@@ -33,12 +33,12 @@ public record FinishedRun(
         Set<Integer> omittedFaults,
         SimulationOutput output,
         History history,
-        Mandates mandates,
+        TermInvariants mandates,
         List<Finding> findings,
         Map<String, Measurement> measurements,
         ClientHistory clients,
-        Optional<FalseStart> falseStart,
-        Optional<ProgressJudge> progress) {
+        Optional<StartupFailure> falseStart,
+        Optional<ClientProgressCheck> progress) {
 
     Trace trace() {
         return output.trace();

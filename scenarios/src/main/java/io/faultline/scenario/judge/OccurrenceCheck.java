@@ -66,13 +66,13 @@ final class OccurrenceCheck implements Check {
     private static Judgement never(Occurrence occurrence, FinishedRun run) {
         var scenario = run.scenario();
         if (occurrence.isOfPrograms()) {
-            return new ProgramJudge(scenario, run.trace()).never(occurrence);
+            return new ProgramCheck(scenario, run.trace()).never(occurrence);
         }
         var judgement = occurrence.never(run.trace());
         return judgement.answer() == Answer.HELD
                         && occurrence.takesNotice()
                         && new Supervision(scenario).detectsFailures()
-                ? Unnoticed.in(run.trace())
+                ? UndetectedOutage.in(run.trace())
                         .map(it -> it.judgement(judgement.check(), scenario.phases().end()))
                         .orElse(judgement)
                 : judgement;

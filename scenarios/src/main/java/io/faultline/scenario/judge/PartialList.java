@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /// A client's HTTP list response that looks paginated or truncated: it has exactly the oldest or
-/// the newest of the acknowledged writes. [Validity] uses it to avoid reporting the missing writes
-/// as data loss.
+/// the newest of the acknowledged writes. [InconclusiveRules] uses it to avoid reporting the
+/// missing writes as data loss.
 ///
 /// @param size the number of the client's ids in the response
 /// @param mayBeLoss whether a fault explains the response at least as well as a page limit

@@ -1,7 +1,7 @@
 package io.faultline.scenario.judge;
 
 import io.faultline.model.Kind;
-import io.faultline.report.Found;
+import io.faultline.report.UnexpectedFinding;
 import io.faultline.report.diagnosis.Finding;
 import io.faultline.report.invariant.Invariant;
 import io.faultline.report.invariant.history.HistoryCheck;
@@ -9,8 +9,8 @@ import io.faultline.report.invariant.history.IsolationLevel;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
-import io.faultline.report.verdict.Harm;
 import io.faultline.report.verdict.Judgement;
+import io.faultline.report.verdict.Severity;
 import io.faultline.scenario.Judge;
 
 import java.util.ArrayList;
@@ -25,38 +25,38 @@ import java.util.stream.Stream;
 public record UnexpectedFindings(FinishedRun run) {
 
     /// The findings to report beside the verdict, the worst first.
-    public List<Found> reported() {
+    public List<UnexpectedFinding> reported() {
         var found = new ArrayList<>(unnamed());
-        run.progress().flatMap(ProgressJudge::found).ifPresent(found::add);
+        run.progress().flatMap(ClientProgressCheck::found).ifPresent(found::add);
         return run.expect().never().contains(Judge.ANYTHING)
                 ? found.stream().filter(it -> it.check().isEmpty()).toList()
                 : List.copyOf(found);
     }
 
     /// The diagnoses, broken guarantees and uncaught exceptions that the scenario does not name.
-    List<Found> unnamed() {
+    List<UnexpectedFinding> unnamed() {
         var mandates = run.mandates();
-        var breaches = new ArrayList<Found>();
+        var breaches = new ArrayList<UnexpectedFinding>();
         for (var promise : Invariant.promises()) {
             if (promise.isImplied()
                     && !InvariantCheck.isRequired(promise, run.expect())
                     && !isNamed(promise)
                     && !mandates.hold(promise)) {
                 breaches.add(
-                        Found.of(
+                        UnexpectedFinding.of(
                                 promise.key(),
                                 promise.harm().orElseThrow(),
                                 promise.judge(mandates),
                                 mandates.trace()));
             }
         }
-        new ProgramJudge(run.scenario(), mandates.trace()).uncaught().ifPresent(breaches::add);
+        new ProgramCheck(run.scenario(), mandates.trace()).uncaught().ifPresent(breaches::add);
         lostAppends().ifPresent(breaches::add);
-        return Found.of(run.findings(), this::isNamed, breaches, run.end());
+        return UnexpectedFinding.of(run.findings(), this::isNamed, breaches, run.end());
     }
 
     /// Isolation levels that ignore real time allow a database to end without committed data.
-    private Optional<Found> lostAppends() {
+    private Optional<UnexpectedFinding> lostAppends() {
         var expect = run.expect();
         var durable =
                 Stream.of(
@@ -80,7 +80,7 @@ public record UnexpectedFindings(FinishedRun run) {
                                 Answer.VIOLATED,
                                 loss.sentence(),
                                 OptionalInt.of(loss.entry())))
-                .map(it -> Found.of(check.key(), Harm.DATA, it, run.trace()));
+                .map(it -> UnexpectedFinding.of(check.key(), Severity.DATA, it, run.trace()));
     }
 
     private boolean isNamed(Invariant promise) {

@@ -58,7 +58,10 @@ record SeedRun(Path file, long seed, Path results) {
         return Files.exists(report)
                 ? text
                         + "report: %s\nreplay: %s replay %s"
-                                .formatted(report.toUri(), launcher, ShellWords.quoted(directory.toString()))
+                                .formatted(
+                                        report.toUri(),
+                                        launcher,
+                                        ShellWords.quoted(directory.toString()))
                 : text;
     }
 }

@@ -1,7 +1,7 @@
 package io.faultline.scenario.lint;
 
 import io.faultline.model.Definition;
-import io.faultline.scenario.Written;
+import io.faultline.scenario.ParsedScenario;
 import io.faultline.scenario.lint.Contradiction.Setting;
 
 import java.time.Duration;
@@ -11,12 +11,12 @@ import java.util.stream.Stream;
 /// Such an alert may fire although the recovery meets all of its timeouts.
 @Definition(
         "the limit of the slow-recovery alert is at least the sum of the first attempt's timeouts")
-public record AlertWithinTimeouts() implements Rule {
+public record AlertWithinTimeouts() implements LintRule {
 
     private static final String LIMIT = "protocol.monitor.limits.recovery";
 
     @Override
-    public Stream<Contradiction> check(Written written) {
+    public Stream<Contradiction> check(ParsedScenario written) {
         var protocol = written.scenario().protocol();
         var recovery = protocol.recovery();
         var turn = recovery.lockTimeout().orElse(Duration.ZERO);
@@ -31,11 +31,11 @@ public record AlertWithinTimeouts() implements Rule {
                                         + " all its timeouts",
                                 "limits: recovery %s < lockTimeout %s + pauseTimeout %s + timeout %s = %s"
                                         .formatted(
-                                                Spans.about(limit),
-                                                Spans.about(turn),
-                                                Spans.about(recovery.pauseTimeout()),
-                                                Spans.about(recovery.timeout()),
-                                                Spans.about(allowed)),
+                                                RoundedDurations.about(limit),
+                                                RoundedDurations.about(turn),
+                                                RoundedDurations.about(recovery.pauseTimeout()),
+                                                RoundedDurations.about(recovery.timeout()),
+                                                RoundedDurations.about(allowed)),
                                 Remedy.atLeast(LIMIT, allowed),
                                 Setting.of(written, LIMIT),
                                 Setting.of(written, "protocol.recovery.lockTimeout"),

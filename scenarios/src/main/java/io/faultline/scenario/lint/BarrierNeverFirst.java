@@ -6,7 +6,7 @@ import io.faultline.model.barrier.OnDeadline;
 import io.faultline.model.detector.SuspicionPolicy;
 import io.faultline.model.detector.watch.Coordinator;
 import io.faultline.model.script.Report;
-import io.faultline.scenario.Written;
+import io.faultline.scenario.ParsedScenario;
 import io.faultline.scenario.lint.Contradiction.Setting;
 
 import java.util.stream.Stream;
@@ -18,12 +18,12 @@ import java.util.stream.Stream;
 @Definition(
         "if `strikes` or `confirm` is set, missed rounds can raise a suspicion. With heartbeats"
                 + " they cannot, because each heartbeat resets the strikes")
-public record BarrierNeverFirst() implements Rule {
+public record BarrierNeverFirst() implements LintRule {
 
     private static final String AT = "protocol.suspicion.";
 
     @Override
-    public Stream<Contradiction> check(Written written) {
+    public Stream<Contradiction> check(ParsedScenario written) {
         var protocol = written.scenario().protocol();
         var suspicion = protocol.suspicion();
         boolean isMeant =
@@ -42,13 +42,13 @@ public record BarrierNeverFirst() implements Rule {
         return protocol.barrier().stream()
                 .filter(barrier -> barrier.onDeadline() == OnDeadline.BREAK)
                 .flatMap(barrier ->
-                        Heartbeats.of(protocol).stream()
+                        DetectorTimeouts.of(protocol).stream()
                                 .filter(detector -> detector.watch() instanceof Coordinator)
                                 .flatMap(detector -> check(written, detector, barrier)));
     }
 
     private Stream<Contradiction> check(
-            Written written, Heartbeats detector, BarrierSettings barrier) {
+            ParsedScenario written, DetectorTimeouts detector, BarrierSettings barrier) {
         if (barrier.timeout().compareTo(detector.check()) <= 0) {
             return Stream.empty();
         }
@@ -59,10 +59,11 @@ public record BarrierNeverFirst() implements Rule {
                 "strikes %s · barrier %s = %s; missing heartbeats are suspected after %s and checked every %s"
                         .formatted(
                                 suspicion.strikes(),
-                                Spans.about(barrier.timeout()),
-                                Spans.about(barrier.timeout().multipliedBy(suspicion.strikes())),
-                                Spans.about(detector.suspect()),
-                                Spans.about(detector.check())),
+                                RoundedDurations.about(barrier.timeout()),
+                                RoundedDurations.about(
+                                        barrier.timeout().multipliedBy(suspicion.strikes())),
+                                RoundedDurations.about(detector.suspect()),
+                                RoundedDurations.about(detector.check())),
                 Stream.of("strikes", "confirm", "poll")
                         .filter(key -> written.places().of(AT + key).isPresent())
                         .map(key -> Remedy.remove(AT + key))

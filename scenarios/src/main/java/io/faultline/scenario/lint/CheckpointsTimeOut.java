@@ -3,7 +3,7 @@ package io.faultline.scenario.lint;
 import io.faultline.model.Definition;
 import io.faultline.model.checkpoint.CheckpointSettings;
 import io.faultline.model.recovery.Restore;
-import io.faultline.scenario.Written;
+import io.faultline.scenario.ParsedScenario;
 import io.faultline.scenario.lint.Contradiction.Setting;
 
 import java.time.Duration;
@@ -12,12 +12,12 @@ import java.util.stream.Stream;
 /// Lint rule that flags a checkpoint timeout shorter than the time to write a full checkpoint. The
 /// first checkpoint is a full one, so no checkpoint would ever complete.
 @Definition("a full checkpoint is written within its `timeout`; otherwise none ever completes")
-public record CheckpointsTimeOut() implements Rule {
+public record CheckpointsTimeOut() implements LintRule {
 
     private static final String AT = "protocol.recovery.strategy.checkpoints.";
 
     @Override
-    public Stream<Contradiction> check(Written written) {
+    public Stream<Contradiction> check(ParsedScenario written) {
         return written.scenario().protocol().recovery().strategy()
                         instanceof Restore(var checkpoints, _)
                 ? checkpoints.deadline().stream()
@@ -27,7 +27,7 @@ public record CheckpointsTimeOut() implements Rule {
     }
 
     private Stream<Contradiction> broken(
-            Written written, CheckpointSettings checkpoints, Duration deadline) {
+            ParsedScenario written, CheckpointSettings checkpoints, Duration deadline) {
         var topology = written.scenario().topology();
         int sharingDisk = Math.ceilDiv(topology.partitions(), topology.nodeIds().size());
         var transfer = checkpoints.writing().minus(checkpoints.duration());
@@ -42,15 +42,15 @@ public record CheckpointsTimeOut() implements Rule {
                                 : ", so there is nothing to restore after a crash"),
                 "duration %s%s > %s %s"
                         .formatted(
-                                Spans.about(checkpoints.duration()),
+                                RoundedDurations.about(checkpoints.duration()),
                                 transfer.isZero()
                                         ? ""
                                         : " + %s to write the state"
-                                                .formatted(Spans.about(transfer)),
+                                                .formatted(RoundedDurations.about(transfer)),
                                 checkpoints.timeoutWaits()
                                         ? "the first checkpoint due after the timeout, at"
                                         : "timeout",
-                                Spans.about(deadline)),
+                                RoundedDurations.about(deadline)),
                 Remedy.atLeast(
                         AT + "timeout", checkpoints.writing().multipliedBy(2L * sharingDisk)),
                 keys.map(key -> Setting.of(written, AT + key)).toArray(Setting[]::new));

@@ -6,7 +6,7 @@ import io.faultline.model.detector.Probe;
 import io.faultline.model.detector.watch.Coordinator;
 import io.faultline.model.fault.ClockSkew;
 import io.faultline.model.fault.Role;
-import io.faultline.scenario.Written;
+import io.faultline.scenario.ParsedScenario;
 import io.faultline.scenario.lint.Contradiction.Setting;
 
 import java.time.Duration;
@@ -20,12 +20,12 @@ import java.util.stream.Stream;
 @Definition(
         "a step of the coordinator's clock plus one heartbeat interval does not exceed the"
                 + " suspicion timeout")
-public record ClockStepTakenForSilence() implements Rule {
+public record ClockStepTakenForSilence() implements LintRule {
 
     @Override
-    public Stream<Contradiction> check(Written written) {
+    public Stream<Contradiction> check(ParsedScenario written) {
         var faults = written.scenario().faults();
-        return Heartbeats.of(written.scenario().protocol()).stream()
+        return DetectorTimeouts.of(written.scenario().protocol()).stream()
                 .filter(detector -> detector.watch() instanceof Coordinator)
                 .flatMap(detector ->
                         IntStream.range(0, faults.size())
@@ -43,7 +43,7 @@ public record ClockStepTakenForSilence() implements Rule {
     }
 
     private Stream<Contradiction> check(
-            Written written, Heartbeats detector, ClockSkew skew, String path) {
+            ParsedScenario written, DetectorTimeouts detector, ClockSkew skew, String path) {
         boolean fails = exceeds(written, skew, detector, "failure");
         var key = fails ? "failure" : "suspect";
         var step = Duration.ofNanos(step(skew));
@@ -53,24 +53,24 @@ public record ClockStepTakenForSilence() implements Rule {
                                 planned.fault() instanceof ClockSkew other && isCoordinators(other)
                                         ? Duration.ofNanos(step(other))
                                         : Duration.ZERO)
-                        .reduce(step, Spans::max);
+                        .reduce(step, RoundedDurations::max);
         return broken(
                 "when the coordinator's clock steps, live shards are %s"
                         .formatted(fails ? "declared failed" : "suspected"),
                 "a step of %s + %s %s > %s %s"
                         .formatted(
-                                Spans.about(step),
+                                RoundedDurations.about(step),
                                 detector.name(written, "heartbeat"),
-                                Spans.about(detector.heartbeat()),
+                                RoundedDurations.about(detector.heartbeat()),
                                 detector.name(written, key),
-                                Spans.about(detector.tolerated(key))),
+                                RoundedDurations.about(detector.tolerated(key))),
                 detector.tolerate("suspect", longest.plus(margin(written, detector))),
                 detector.setting(written, key),
                 Setting.of(written, path));
     }
 
     /// The clock can step while a probe is in flight, so its response needs time as well.
-    private static Duration margin(Written written, Heartbeats detector) {
+    private static Duration margin(ParsedScenario written, DetectorTimeouts detector) {
         var gap = Margins.gap(written.scenario(), detector.heartbeat());
         return detector.detector() instanceof Probe
                 ? gap.plus(Margins.roundTrip(written.scenario()))
@@ -80,11 +80,11 @@ public record ClockStepTakenForSilence() implements Rule {
     /// The last heartbeat may be a whole period old when the clock is set. If heartbeats and checks
     /// are in step, the last check before the next heartbeat sees it at its oldest.
     private static boolean exceeds(
-            Written written, ClockSkew skew, Heartbeats detector, String key) {
+            ParsedScenario written, ClockSkew skew, DetectorTimeouts detector, String key) {
         var topology = written.scenario().topology();
         boolean isInStep = topology.inStep() && topology.startJitter().max() == 0;
         var age =
-                Spans.max(
+                RoundedDurations.max(
                         Duration.ZERO,
                         detector.heartbeat().minus(isInStep ? detector.check() : Duration.ZERO));
         return step(skew) > 0 && step(skew) > detector.tolerated(key).minus(age).toNanos();

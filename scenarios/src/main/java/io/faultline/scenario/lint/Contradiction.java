@@ -1,8 +1,8 @@
 package io.faultline.scenario.lint;
 
-import io.faultline.scenario.Written;
+import io.faultline.scenario.ParsedScenario;
 import io.faultline.scenario.format.Place;
-import io.faultline.scenario.format.Places;
+import io.faultline.scenario.format.SettingLocations;
 import io.faultline.scenario.format.Unbinder;
 import io.faultline.scenario.preset.SystemSettings;
 
@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A lint finding: scenario settings that conflict under a [Rule], with the consequence and the
+/// A lint finding: scenario settings that conflict under a [LintRule], with the consequence and the
 /// suggested fixes.
 ///
 /// @param rule the name of the violated rule
@@ -39,7 +39,7 @@ public record Contradiction(
 
     /// The same with verified remedies, and with the real system's settings before those that a
     /// preset derives from them.
-    Contradiction presented(Written written, List<Remedy> verified) {
+    Contradiction presented(ParsedScenario written, List<Remedy> verified) {
         var shown = settings.stream().flatMap(it -> it.sources(written)).distinct().toList();
         return new Contradiction(rule, consequence, inequality, shown, verified);
     }
@@ -51,30 +51,32 @@ public record Contradiction(
     public record Setting(String path, String value, Place place, boolean isWritten) {
 
         /// A setting with its written or default value.
-        static Setting of(Written written, String path) {
+        static Setting of(ParsedScenario written, String path) {
             var value =
                     written.places()
                             .value(path)
-                            .or(() -> Places.of(Unbinder.tree(written.scenario())).value(path));
+                            .or(() ->
+                                    SettingLocations.of(Unbinder.tree(written.scenario()))
+                                            .value(path));
             return of(written, path, value.orElse("none"));
         }
 
         /// @param value the text to show as the value
-        static Setting of(Written written, String path, String value) {
+        static Setting of(ParsedScenario written, String path, String value) {
             var places = written.places();
             return new Setting(path, value, places.near(path), places.of(path).isPresent());
         }
 
         /// The real system's name for a setting if a preset has one, or else the last key of its
         /// path.
-        static String name(Written written, String path) {
+        static String name(ParsedScenario written, String path) {
             return written.system()
                     .flatMap(system -> system.nameOf(path))
                     .orElse(path.substring(path.lastIndexOf('.') + 1));
         }
 
         /// The system's settings behind this one; then this one, unless it only mirrors one.
-        private Stream<Setting> sources(Written written) {
+        private Stream<Setting> sources(ParsedScenario written) {
             if (!(written.system().orElse(null) instanceof SystemSettings system)) {
                 return Stream.of(this);
             }
@@ -83,7 +85,7 @@ public record Contradiction(
                             .map(name -> {
                                 var given = written.placeOfSystemSetting(name);
                                 return new Setting(
-                                        Remedies.nameIn(written, name),
+                                        RemedyVerifier.nameIn(written, name),
                                         system.text(name, system.value(name)),
                                         given.orElse(place),
                                         given.isPresent());

@@ -7,8 +7,8 @@ import io.faultline.report.metric.Statistic;
 import io.faultline.report.verdict.Threshold;
 import io.faultline.report.verdict.Threshold.Comparison;
 import io.faultline.scenario.At;
+import io.faultline.scenario.ParsedScenario;
 import io.faultline.scenario.Scenario;
-import io.faultline.scenario.Written;
 import io.faultline.scenario.lint.Contradiction.Setting;
 
 import java.time.Duration;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 @Definition(
         "thresholds, goals and alert limits allow for the minimum time that detection and recovery"
                 + " take")
-public record GoalOutOfReach() implements Rule {
+public record GoalOutOfReach() implements LintRule {
 
     private static final Set<Comparison> FROM_ABOVE =
             EnumSet.of(Comparison.LESS, Comparison.AT_MOST, Comparison.EQUAL);
@@ -42,11 +42,11 @@ public record GoalOutOfReach() implements Rule {
             Function<Duration, Stream<Remedy>> faster) {}
 
     @Override
-    public Stream<Contradiction> check(Written written) {
+    public Stream<Contradiction> check(ParsedScenario written) {
         return Stream.of(thresholds(written), alerts(written), healthy(written)).flatMap(s -> s);
     }
 
-    private Stream<Contradiction> thresholds(Written written) {
+    private Stream<Contradiction> thresholds(ParsedScenario written) {
         return written.scenario().thresholds().entrySet().stream()
                 .flatMap(entry ->
                         floor(written, entry.getKey().replaceFirst("\\{.*", "").strip()).stream()
@@ -62,7 +62,7 @@ public record GoalOutOfReach() implements Rule {
     }
 
     private Stream<Contradiction> threshold(
-            Written written, String metric, int index, Floor floor) {
+            ParsedScenario written, String metric, int index, Floor floor) {
         var condition = written.scenario().thresholds().get(metric).get(index);
         var threshold = Threshold.parse(metric, condition.threshold());
         boolean isReachable =
@@ -83,7 +83,7 @@ public record GoalOutOfReach() implements Rule {
                         floor.setting());
     }
 
-    private static Remedy relaxed(Written written, String metric, int index, Duration goal) {
+    private static Remedy relaxed(ParsedScenario written, String metric, int index, Duration goal) {
         var all = "thresholds." + metric;
         var entry = all + "[" + index + "]";
         var path =
@@ -93,10 +93,11 @@ public record GoalOutOfReach() implements Rule {
                         .orElse(all);
         var condition = written.scenario().thresholds().get(metric).get(index).threshold();
         return Remedy.set(
-                path, condition.split("[<=]", -1)[0].strip() + "<=" + Spans.atLeast(goal));
+                path,
+                condition.split("[<=]", -1)[0].strip() + "<=" + RoundedDurations.atLeast(goal));
     }
 
-    private static Optional<Floor> floor(Written written, String metric) {
+    private static Optional<Floor> floor(ParsedScenario written, String metric) {
         return switch (metric) {
             case "suspicion.latency", "permanent.suspicion.latency" ->
                     bySilence(written.scenario())
@@ -112,7 +113,8 @@ public record GoalOutOfReach() implements Rule {
     }
 
     /// The last heartbeat may have come up to a period before a crash.
-    private static Floor silence(Written written, Heartbeats detector, String key, Duration limit) {
+    private static Floor silence(
+            ParsedScenario written, DetectorTimeouts detector, String key, Duration limit) {
         var least = limit.minus(detector.heartbeat());
         var delay = Margins.detection(written.scenario()).minus(detector.failure());
         return new Floor(
@@ -120,34 +122,34 @@ public record GoalOutOfReach() implements Rule {
                 "detecting a crash takes at least %s %s - %s %s = %s"
                         .formatted(
                                 detector.name(written, key),
-                                Spans.about(limit),
+                                RoundedDurations.about(limit),
                                 detector.name(written, "heartbeat"),
-                                Spans.about(detector.heartbeat()),
-                                Spans.about(least)),
+                                RoundedDurations.about(detector.heartbeat()),
+                                RoundedDurations.about(least)),
                 detector.setting(written, key),
                 limit.plus(delay),
                 goal -> detector.shorten(key, goal.minus(delay)));
     }
 
-    private static Floor recovery(Written written) {
+    private static Floor recovery(ParsedScenario written) {
         var settings = written.scenario().protocol().recovery();
         var least = least(settings, written);
         return new Floor(
                 least,
-                "the phases of a recovery take at least " + Spans.about(least),
+                "the phases of a recovery take at least " + RoundedDurations.about(least),
                 Setting.of(written, "protocol.recovery.phases.redistributing"),
                 Margins.recovery(written.scenario()),
                 _ -> Stream.empty());
     }
 
-    private static Duration least(RecoverySettings settings, Written written) {
+    private static Duration least(RecoverySettings settings, ParsedScenario written) {
         return HopelessAttempts.least(
                 settings.strategy().levels(settings).getFirst(), settings, written);
     }
 
     /// The detector, if missing heartbeats are the only way to detect a crash, and no fault can
     /// change its clock.
-    private static Optional<Heartbeats> bySilence(Scenario scenario) {
+    private static Optional<DetectorTimeouts> bySilence(Scenario scenario) {
         var protocol = scenario.protocol();
         boolean isAlone =
                 protocol.barrier().isEmpty()
@@ -160,16 +162,16 @@ public record GoalOutOfReach() implements Rule {
                         && !scenario.faults().isEmpty()
                         && scenario.faults().stream()
                                 .allMatch(planned -> planned.fault() instanceof Crash);
-        return Heartbeats.alone(protocol).filter(_ -> isAlone);
+        return DetectorTimeouts.alone(protocol).filter(_ -> isAlone);
     }
 
     /// An alert that fires on every failure carries no information.
-    private Stream<Contradiction> alerts(Written written) {
+    private Stream<Contradiction> alerts(ParsedScenario written) {
         var protocol = written.scenario().protocol();
         return protocol.monitor().stream()
                 .flatMap(monitor ->
                         Stream.concat(
-                                Heartbeats.alone(protocol).stream()
+                                DetectorTimeouts.alone(protocol).stream()
                                         .filter(_ -> isSaid(written, "detection"))
                                         .filter(detector ->
                                                 monitor.limits()
@@ -197,17 +199,18 @@ public record GoalOutOfReach() implements Rule {
                                                         floor.setting()))));
     }
 
-    private static boolean isSaid(Written written, String limit) {
+    private static boolean isSaid(ParsedScenario written, String limit) {
         return written.places().of("protocol.monitor.limits." + limit).isPresent();
     }
 
     private Stream<Contradiction> alert(
-            Written written, String key, Duration limit, Duration least, Setting cause) {
+            ParsedScenario written, String key, Duration limit, Duration least, Setting cause) {
         return broken(
                 "every failure raises the slow-%s alert, however fast it is %s"
                         .formatted(key, key.equals("detection") ? "detected" : "recovered"),
                 "limits: %s %s < %s, the minimum possible"
-                        .formatted(key, Spans.about(limit), Spans.about(least)),
+                        .formatted(
+                                key, RoundedDurations.about(limit), RoundedDurations.about(least)),
                 Remedy.atLeast(
                         "protocol.monitor.limits." + key,
                         key.equals("detection")
@@ -218,7 +221,7 @@ public record GoalOutOfReach() implements Rule {
     }
 
     /// A shard that crashes late in the chaos phase may not recover before the deadline.
-    private Stream<Contradiction> healthy(Written written) {
+    private Stream<Contradiction> healthy(ParsedScenario written) {
         var scenario = written.scenario();
         var eventually = scenario.expect().eventually();
         return bySilence(scenario).stream()
@@ -233,7 +236,7 @@ public record GoalOutOfReach() implements Rule {
     }
 
     private Stream<Contradiction> healthy(
-            Written written, Heartbeats detector, int index, Duration within) {
+            ParsedScenario written, DetectorTimeouts detector, int index, Duration within) {
         var scenario = written.scenario();
         var settings = scenario.protocol().recovery();
         var path = "expect.eventually[" + index + "].all-healthy.within";
@@ -250,10 +253,10 @@ public record GoalOutOfReach() implements Rule {
                                 "the system does not recover from the last crash in time",
                                 "a crash at %s + %s for detection and recovery > chaos %s + within %s"
                                         .formatted(
-                                                Spans.about(last),
-                                                Spans.about(takes),
-                                                Spans.about(scenario.phases().chaos()),
-                                                Spans.about(within)),
+                                                RoundedDurations.about(last),
+                                                RoundedDurations.about(takes),
+                                                RoundedDurations.about(scenario.phases().chaos()),
+                                                RoundedDurations.about(within)),
                                 patient(scenario, path),
                                 Setting.of(written, path),
                                 detector.setting(written, "failure")));
@@ -261,7 +264,7 @@ public record GoalOutOfReach() implements Rule {
 
     /// The run must also last until the new deadline.
     private static Remedy patient(Scenario scenario, String path) {
-        var within = Spans.roundedUp(Margins.recovery(scenario));
+        var within = RoundedDurations.roundedUp(Margins.recovery(scenario));
         var remedy = Remedy.atLeast(path, within);
         return scenario.phases().quiet().compareTo(within) < 0
                 ? remedy.and(Remedy.atLeast("phases.quiet", within))

@@ -3,7 +3,7 @@ package io.faultline.scenario.lint;
 import io.faultline.model.Definition;
 import io.faultline.model.recovery.Level;
 import io.faultline.model.recovery.RecoverySettings;
-import io.faultline.scenario.Written;
+import io.faultline.scenario.ParsedScenario;
 import io.faultline.scenario.lint.Contradiction.Setting;
 
 import java.time.Duration;
@@ -12,10 +12,10 @@ import java.util.stream.Stream;
 /// Lint rule that flags a recovery timeout shorter than the minimum duration of the recovery
 /// phases. Every attempt then times out, and retries only delay the escalation to an operator.
 @Definition("the phases of a recovery fit into its `timeout`; otherwise no retry helps")
-public record HopelessAttempts() implements Rule {
+public record HopelessAttempts() implements LintRule {
 
     @Override
-    public Stream<Contradiction> check(Written written) {
+    public Stream<Contradiction> check(ParsedScenario written) {
         var recovery = written.scenario().protocol().recovery();
         var shortest =
                 recovery.strategy().levels(recovery).stream()
@@ -28,7 +28,9 @@ public record HopelessAttempts() implements Rule {
         return broken(
                 "every attempt to recover a shard times out, regardless of retries",
                 "timeout %s < %s, the minimum duration of all phases"
-                        .formatted(Spans.about(recovery.timeout()), Spans.about(shortest)),
+                        .formatted(
+                                RoundedDurations.about(recovery.timeout()),
+                                RoundedDurations.about(shortest)),
                 Remedy.atLeast(
                         "protocol.recovery.timeout",
                         Margins.attempt(written.scenario()).multipliedBy(2)),
@@ -41,11 +43,11 @@ public record HopelessAttempts() implements Rule {
     }
 
     /// The minimum duration of an attempt.
-    static Duration least(Level level, RecoverySettings recovery, Written written) {
+    static Duration least(Level level, RecoverySettings recovery, ParsedScenario written) {
         var phases = level.phases();
-        return Spans.least(phases.detecting())
-                .plus(Spans.least(phases.redistributing()))
-                .plus(Spans.least(phases.rebalancing()))
-                .plus(Spans.least(phases.validating()));
+        return RoundedDurations.least(phases.detecting())
+                .plus(RoundedDurations.least(phases.redistributing()))
+                .plus(RoundedDurations.least(phases.rebalancing()))
+                .plus(RoundedDurations.least(phases.validating()));
     }
 }

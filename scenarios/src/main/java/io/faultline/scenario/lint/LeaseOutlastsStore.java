@@ -2,7 +2,7 @@ package io.faultline.scenario.lint;
 
 import io.faultline.model.Definition;
 import io.faultline.model.leadership.Lease;
-import io.faultline.scenario.Written;
+import io.faultline.scenario.ParsedScenario;
 import io.faultline.scenario.lint.Contradiction.Setting;
 
 import java.util.stream.Stream;
@@ -10,10 +10,10 @@ import java.util.stream.Stream;
 /// Lint rule that flags a leader lease that its holder considers valid for longer than the lease
 /// store does. The store can then grant the lease to a successor while the old leader still leads.
 @Definition("a lease expires for its holder no later than it does in the store")
-public record LeaseOutlastsStore() implements Rule {
+public record LeaseOutlastsStore() implements LintRule {
 
     @Override
-    public Stream<Contradiction> check(Written written) {
+    public Stream<Contradiction> check(ParsedScenario written) {
         if (!(written.scenario().protocol().leadership() instanceof Lease lease)
                 || lease.valid().filter(v -> v.compareTo(lease.lasts()) > 0).isEmpty()) {
             return Stream.empty();
@@ -22,12 +22,12 @@ public record LeaseOutlastsStore() implements Rule {
         var margin = lease.lasts().minus(lease.renew()).dividedBy(4); // for clock drift
         return broken(
                 "an isolated leader keeps leading for up to %s alongside its successor"
-                        .formatted(Spans.about(valid.minus(lease.lasts()))),
+                        .formatted(RoundedDurations.about(valid.minus(lease.lasts()))),
                 "valid %s > %s %s"
                         .formatted(
-                                Spans.about(valid),
+                                RoundedDurations.about(valid),
                                 Setting.name(written, "protocol.leadership.lasts"),
-                                Spans.about(lease.lasts())),
+                                RoundedDurations.about(lease.lasts())),
                 Remedy.atMost("protocol.leadership.valid", lease.lasts().minus(margin)),
                 Setting.of(written, "protocol.leadership.valid"),
                 Setting.of(written, "protocol.leadership.lasts"));

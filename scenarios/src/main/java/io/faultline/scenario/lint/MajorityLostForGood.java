@@ -6,10 +6,10 @@ import io.faultline.model.leadership.Election;
 import io.faultline.model.leadership.Leadership;
 import io.faultline.model.leadership.LowestId;
 import io.faultline.model.leadership.RingOrder;
+import io.faultline.scenario.ParsedScenario;
 import io.faultline.scenario.Scenario;
-import io.faultline.scenario.Written;
 import io.faultline.scenario.lint.Contradiction.Setting;
-import io.faultline.scenario.lint.Losses.Loss;
+import io.faultline.scenario.lint.PermanentLosses.Loss;
 
 import java.time.Duration;
 import java.util.Optional;
@@ -19,12 +19,12 @@ import java.util.stream.Stream;
 /// leadership requires a majority. No member can then lead, and only a leader could recover the
 /// others, so the loss is permanent.
 @Definition("if leadership requires a majority, a majority of members survives the planned crashes")
-public record MajorityLostForGood() implements Rule {
+public record MajorityLostForGood() implements LintRule {
 
     private static final Duration ALWAYS = Duration.ofNanos(Long.MAX_VALUE);
 
     @Override
-    public Stream<Contradiction> check(Written written) {
+    public Stream<Contradiction> check(ParsedScenario written) {
         var scenario = written.scenario();
         int members = scenario.topology().nodeIds().size();
         int needed = members / 2 + 1;
@@ -34,13 +34,14 @@ public record MajorityLostForGood() implements Rule {
                 : Stream.empty();
     }
 
-    private Stream<Contradiction> broken(Written written, Loss loss, int members, int needed) {
+    private Stream<Contradiction> broken(
+            ParsedScenario written, Loss loss, int members, int needed) {
         return broken(
                 "the cluster is permanently without a leader unless an operator starts more"
                         + " members",
                 "%s members - %s that crash = %s < %s needed for a majority"
                         .formatted(members, loss.count(), members - loss.count(), needed),
-                Losses.grown(written.scenario().topology(), 2 * loss.count() + 1),
+                PermanentLosses.grown(written.scenario().topology(), 2 * loss.count() + 1),
                 Setting.of(written, loss.path(), loss.count() + " members"),
                 Setting.of(written, "protocol.leadership"),
                 Setting.of(
@@ -66,9 +67,10 @@ public record MajorityLostForGood() implements Rule {
         var span =
                 protocol.detector().isEmpty()
                         ? Optional.of(ALWAYS)
-                        : Heartbeats.alone(protocol)
+                        : DetectorTimeouts.alone(protocol)
                                 .filter(detector -> detector.watch() instanceof Coordinator)
                                 .map(detector -> detector.failure().minus(detector.heartbeat()));
-        return span.flatMap(it -> Losses.together(Losses.ofCrashes(scenario), it));
+        return span.flatMap(
+                it -> PermanentLosses.together(PermanentLosses.ofCrashes(scenario), it));
     }
 }

@@ -25,7 +25,7 @@ final class Margins {
         return heartbeat
                 .multipliedBy(Math.clamp(periods, 1, MAX_LOST))
                 .plus(Leadership.longest(network.latency()))
-                .minus(Spans.least(network.latency()))
+                .minus(RoundedDurations.least(network.latency()))
                 .plus(Leadership.longest(network.jitter()));
     }
 
@@ -34,7 +34,9 @@ final class Margins {
         var network = scenario.topology().network();
         return network.roundTrips().values().stream()
                 .flatMap(trips -> trips.values().stream())
-                .reduce(Leadership.longest(network.latency()).multipliedBy(2), Spans::max)
+                .reduce(
+                        Leadership.longest(network.latency()).multipliedBy(2),
+                        RoundedDurations::max)
                 .plus(Leadership.longest(network.jitter()).multipliedBy(2));
     }
 
@@ -64,7 +66,9 @@ final class Margins {
     static Duration recovery(Scenario scenario) {
         var topology = scenario.topology();
         long lost =
-                Losses.ofCrashes(scenario).stream().mapToLong(Losses.Loss::count).sum()
+                PermanentLosses.ofCrashes(scenario).stream()
+                                .mapToLong(PermanentLosses.Loss::count)
+                                .sum()
                         * Math.ceilDiv(topology.partitions(), topology.nodeIds().size());
         long turns = Math.ceilDiv(lost, scenario.protocol().recovery().maxConcurrent());
         return detection(scenario)

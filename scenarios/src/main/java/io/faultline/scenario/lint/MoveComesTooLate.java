@@ -1,7 +1,7 @@
 package io.faultline.scenario.lint;
 
 import io.faultline.model.Definition;
-import io.faultline.scenario.Written;
+import io.faultline.scenario.ParsedScenario;
 import io.faultline.scenario.lint.Contradiction.Setting;
 
 import java.time.Duration;
@@ -10,10 +10,10 @@ import java.util.stream.Stream;
 /// Lint rule that flags a failure prediction whose lead time is too short to migrate a node off its
 /// machine. Every predicted failure then occurs before the migration finishes.
 @Definition("moving a node off its machine takes less than the lead time of a failure prediction")
-public record MoveComesTooLate() implements Rule {
+public record MoveComesTooLate() implements LintRule {
 
     @Override
-    public Stream<Contradiction> check(Written written) {
+    public Stream<Contradiction> check(ParsedScenario written) {
         var protocol = written.scenario().protocol();
         return protocol.prediction().stream()
                 .flatMap(prediction -> {
@@ -27,8 +27,8 @@ public record MoveComesTooLate() implements Rule {
                         return Stream.empty();
                     }
                     double usual = Math.min(lead, prediction.lead().quantile(0.01));
-                    var longest = Spans.about(Duration.ofNanos((long) lead));
-                    var shortest = Spans.about(Duration.ofNanos((long) takes));
+                    var longest = RoundedDurations.about(Duration.ofNanos((long) lead));
+                    var shortest = RoundedDurations.about(Duration.ofNanos((long) takes));
                     return broken(
                             "every predicted failure occurs before the node has finished moving",
                             "takes %s >= lead %s".formatted(shortest, longest),

@@ -7,17 +7,17 @@ import io.faultline.model.Definition;
 import io.faultline.model.detector.Tolerance;
 import io.faultline.model.leadership.Election;
 import io.faultline.report.text.Quantity;
-import io.faultline.scenario.Written;
+import io.faultline.scenario.ParsedScenario;
 import io.faultline.scenario.lint.Contradiction.Setting;
 
 import java.time.Duration;
 import java.util.stream.Stream;
 
 /// Lint rule that flags an election timeout so short that network delay and loss trigger elections
-/// under a healthy leader. It estimates their number from sampled heartbeats ([Arrivals]).
+/// under a healthy leader. It estimates their number from sampled heartbeats ([SampledHeartbeats]).
 @Definition(
         "the election timeout is longer than the gap between two heartbeats of a healthy leader")
-public record NeedlessElections() implements Rule {
+public record NeedlessElections() implements LintRule {
 
     /// The expected count from which the rule reports. At three, 95% of the runs have at least one.
     private static final double CERTAIN = 3;
@@ -37,13 +37,13 @@ public record NeedlessElections() implements Rule {
     }
 
     @Override
-    public Stream<Contradiction> check(Written written) {
+    public Stream<Contradiction> check(ParsedScenario written) {
         return written.scenario().protocol().leadership() instanceof Election election
                 ? check(written, election)
                 : Stream.empty();
     }
 
-    private Stream<Contradiction> check(Written written, Election election) {
+    private Stream<Contradiction> check(ParsedScenario written, Election election) {
         var topology = written.scenario().topology();
         var nodes = topology.nodeIds();
         if (nodes.size() == 1) {
@@ -53,7 +53,8 @@ public record NeedlessElections() implements Rule {
                 (double) written.scenario().phases().end().nanos() / election.heartbeat().toNanos();
         var chance = new RandomStreams(0).stream("timeout");
         var arrivals =
-                Arrivals.of(election.heartbeat(), topology, nodes.getFirst(), nodes.getLast());
+                SampledHeartbeats.of(
+                        election.heartbeat(), topology, nodes.getFirst(), nodes.getLast());
         double needless =
                 arrivals.suspicious(() -> new Patience(election.timeout(), chance), Duration.ZERO)
                         * beats
@@ -68,8 +69,8 @@ public record NeedlessElections() implements Rule {
                 "the shortest %s %s < %s, the longest gap between received heartbeats"
                         .formatted(
                                 Setting.name(written, at + "timeout"),
-                                Spans.about(Spans.least(election.timeout())),
-                                Spans.about(arrivals.longest())),
+                                RoundedDurations.about(RoundedDurations.least(election.timeout())),
+                                RoundedDurations.about(arrivals.longest())),
                 Remedy.atLeast(
                         at + "timeout", arrivals.longest().multipliedBy(2), election.timeout()),
                 Setting.of(written, at + "timeout"),

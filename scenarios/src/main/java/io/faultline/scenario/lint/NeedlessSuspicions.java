@@ -4,32 +4,34 @@ import io.faultline.model.Definition;
 import io.faultline.model.cluster.Topology;
 import io.faultline.model.detector.watch.Coordinator;
 import io.faultline.report.text.Quantity;
+import io.faultline.scenario.ParsedScenario;
 import io.faultline.scenario.Scenario;
-import io.faultline.scenario.Written;
 import io.faultline.scenario.lint.Contradiction.Setting;
 
 import java.time.Duration;
 import java.util.stream.Stream;
 
 /// Lint rule that flags a suspicion timeout so short that network delay and loss make healthy
-/// shards suspected. It estimates the false suspicions from sampled heartbeats ([Arrivals]).
+/// shards suspected. It estimates the false suspicions from sampled heartbeats
+/// ([SampledHeartbeats]).
 @Definition(
         "the suspicion timeout is longer than the gap between two heartbeats of a healthy shard")
-public record NeedlessSuspicions() implements Rule {
+public record NeedlessSuspicions() implements LintRule {
 
     /// The expected count from which the rule reports. At three, 95% of the runs have at least one.
     private static final double CERTAIN = 3;
 
     @Override
-    public Stream<Contradiction> check(Written written) {
+    public Stream<Contradiction> check(ParsedScenario written) {
         var scenario = written.scenario();
-        return Heartbeats.of(scenario.protocol()).stream()
+        return DetectorTimeouts.of(scenario.protocol()).stream()
                 .filter(detector ->
                         detector.watch().accusers(scenario.topology().partitions()) <= 1)
                 .flatMap(detector -> check(written, scenario, detector));
     }
 
-    private Stream<Contradiction> check(Written written, Scenario scenario, Heartbeats detector) {
+    private Stream<Contradiction> check(
+            ParsedScenario written, Scenario scenario, DetectorTimeouts detector) {
         var topology = scenario.topology();
         double beats = (double) scenario.phases().end().nanos() / detector.heartbeat().toNanos();
         double needless = 0;
@@ -40,7 +42,7 @@ public record NeedlessSuspicions() implements Rule {
                             .filter(node -> topology.location(node).region().equals(region))
                             .toList();
             var arrivals =
-                    Arrivals.of(
+                    SampledHeartbeats.of(
                             detector.heartbeat(),
                             topology,
                             members.getFirst(),
@@ -62,8 +64,8 @@ public record NeedlessSuspicions() implements Rule {
                 "%s %s < %s, the longest gap between received heartbeats"
                         .formatted(
                                 detector.name(written, "suspect"),
-                                Spans.about(detector.suspect()),
-                                Spans.about(longest)),
+                                RoundedDurations.about(detector.suspect()),
+                                RoundedDurations.about(longest)),
                 detector.tolerateNetwork(longest, Margins.roundTrip(scenario)),
                 detector.setting(written, "suspect"),
                 detector.setting(written, "heartbeat"),

@@ -2,7 +2,7 @@ package io.faultline.scenario.lint;
 
 import io.faultline.model.Definition;
 import io.faultline.model.detector.HeartbeatTimeout;
-import io.faultline.scenario.Written;
+import io.faultline.scenario.ParsedScenario;
 
 import java.util.stream.Stream;
 
@@ -13,11 +13,11 @@ import java.util.stream.Stream;
 @Definition(
         "a heartbeat that can clear a suspicion is due before the shard is declared failed."
                 + " Timeouts that are at most two checks apart are treated as one")
-public record NoSecondChance() implements Rule {
+public record NoSecondChance() implements LintRule {
 
     @Override
-    public Stream<Contradiction> check(Written written) {
-        return Heartbeats.of(written.scenario().protocol()).stream()
+    public Stream<Contradiction> check(ParsedScenario written) {
+        return DetectorTimeouts.of(written.scenario().protocol()).stream()
                 .filter(detector -> detector.detector() instanceof HeartbeatTimeout)
                 .filter(NoSecondChance::isDenied)
                 .flatMap(detector -> {
@@ -27,10 +27,10 @@ public record NoSecondChance() implements Rule {
                                     + " declared failed: no heartbeat is due in between",
                             "failure %s - suspect %s = %s < heartbeat %s"
                                     .formatted(
-                                            Spans.about(detector.failure()),
-                                            Spans.about(detector.suspect()),
-                                            Spans.about(between),
-                                            Spans.about(detector.heartbeat())),
+                                            RoundedDurations.about(detector.failure()),
+                                            RoundedDurations.about(detector.suspect()),
+                                            RoundedDurations.about(between),
+                                            RoundedDurations.about(detector.heartbeat())),
                             detector.tolerate(
                                     "failure",
                                     detector.suspect()
@@ -46,7 +46,7 @@ public record NoSecondChance() implements Rule {
     }
 
     /// Heartbeats arrive at multiples of the period, so one must fall between the two timeouts.
-    private static boolean isDenied(Heartbeats detector) {
+    private static boolean isDenied(DetectorTimeouts detector) {
         long period = detector.heartbeat().toNanos();
         long suspect = detector.suspect().toNanos();
         long failure = detector.failure().toNanos();

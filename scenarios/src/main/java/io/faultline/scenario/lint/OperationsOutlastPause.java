@@ -2,7 +2,7 @@ package io.faultline.scenario.lint;
 
 import io.faultline.model.Definition;
 import io.faultline.model.recovery.RecoverySettings.OnPauseTimeout;
-import io.faultline.scenario.Written;
+import io.faultline.scenario.ParsedScenario;
 import io.faultline.scenario.lint.Contradiction.Setting;
 
 import java.util.stream.Stream;
@@ -11,13 +11,15 @@ import java.util.stream.Stream;
 /// operations, that is shorter than the mean service time. The recovery then aborts, or moves data
 /// while clients are changing it.
 @Definition("the wait for in-flight operations (`pauseTimeout`) is longer than an operation takes")
-public record OperationsOutlastPause() implements Rule {
+public record OperationsOutlastPause() implements LintRule {
 
     @Override
-    public Stream<Contradiction> check(Written written) {
+    public Stream<Contradiction> check(ParsedScenario written) {
         var recovery = written.scenario().protocol().recovery();
         return written.scenario().workload().stream()
-                .filter(asked -> Spans.mean(asked.service()).compareTo(recovery.pauseTimeout()) > 0)
+                .filter(asked ->
+                        RoundedDurations.mean(asked.service()).compareTo(recovery.pauseTimeout())
+                                > 0)
                 .flatMap(asked ->
                         broken(
                                 recovery.onPauseTimeout() == OnPauseTimeout.PROCEED
@@ -25,11 +27,12 @@ public record OperationsOutlastPause() implements Rule {
                                         : "recoveries are aborted while operations are in flight",
                                 "pauseTimeout %s < %s, the mean service time"
                                         .formatted(
-                                                Spans.about(recovery.pauseTimeout()),
-                                                Spans.about(Spans.mean(asked.service()))),
+                                                RoundedDurations.about(recovery.pauseTimeout()),
+                                                RoundedDurations.about(
+                                                        RoundedDurations.mean(asked.service()))),
                                 Remedy.atLeast(
                                         "protocol.recovery.pauseTimeout",
-                                        Spans.mean(asked.service()).multipliedBy(10)),
+                                        RoundedDurations.mean(asked.service()).multipliedBy(10)),
                                 Setting.of(written, "protocol.recovery.pauseTimeout"),
                                 Setting.of(written, "workload.service")));
     }

@@ -19,8 +19,8 @@ import io.faultline.model.leadership.Presence;
 import io.faultline.model.leadership.RingOrder;
 import io.faultline.model.leadership.ViewOrder;
 import io.faultline.scenario.During;
+import io.faultline.scenario.ParsedScenario;
 import io.faultline.scenario.PlannedFault;
-import io.faultline.scenario.Written;
 import io.faultline.scenario.lint.Contradiction.Setting;
 
 import java.time.Duration;
@@ -39,7 +39,7 @@ import java.util.stream.Stream;
         "a GC pause plus one heartbeat interval does not exceed the failure timeout or the timeout"
                 + " that deposes a leader. Pauses of nodes with shards count only under"
                 + " `memory-pressure`, because other pauses may be meant to be detected")
-public record PauseTakenForDeath() implements Rule {
+public record PauseTakenForDeath() implements LintRule {
 
     private static final String LEADERSHIP = "protocol.leadership.";
 
@@ -60,7 +60,7 @@ public record PauseTakenForDeath() implements Rule {
     private record Stall(Duration length, Setting setting) {}
 
     @Override
-    public Stream<Contradiction> check(Written written) {
+    public Stream<Contradiction> check(ParsedScenario written) {
         var faults = written.scenario().faults();
         var ofCoordinator = new ArrayList<Stall>();
         var ofMembers = new ArrayList<Stall>();
@@ -72,7 +72,10 @@ public record PauseTakenForDeath() implements Rule {
                                 .map(it ->
                                         new Stall(
                                                 it,
-                                                Setting.of(written, at + "pause", Spans.about(it))))
+                                                Setting.of(
+                                                        written,
+                                                        at + "pause",
+                                                        RoundedDurations.about(it))))
                                 .ifPresent(ofCoordinator::add);
                 case MemoryPressure(_, _, var pause) ->
                         ofMembers.add(
@@ -89,8 +92,10 @@ public record PauseTakenForDeath() implements Rule {
     }
 
     /// All pauses get the remedy of the longest one.
-    private Stream<Contradiction> compare(Written written, Patience patience, List<Stall> stalls) {
-        var longest = stalls.stream().map(Stall::length).reduce(Duration.ZERO, Spans::max);
+    private Stream<Contradiction> compare(
+            ParsedScenario written, Patience patience, List<Stall> stalls) {
+        var longest =
+                stalls.stream().map(Stall::length).reduce(Duration.ZERO, RoundedDurations::max);
         var needed = longest.plus(Margins.gap(written.scenario(), patience.heartbeat()));
         return stalls.stream()
                 .filter(stall ->
@@ -100,11 +105,11 @@ public record PauseTakenForDeath() implements Rule {
                                 patience.consequence(),
                                 "a pause of %s + %s %s > %s %s"
                                         .formatted(
-                                                Spans.about(stall.length()),
+                                                RoundedDurations.about(stall.length()),
                                                 patience.heartbeatName(),
-                                                Spans.about(patience.heartbeat()),
+                                                RoundedDurations.about(patience.heartbeat()),
                                                 patience.name(),
-                                                Spans.about(patience.span())),
+                                                RoundedDurations.about(patience.span())),
                                 patience.remedies().apply(needed),
                                 patience.setting(),
                                 stall.setting()));
@@ -116,7 +121,7 @@ public record PauseTakenForDeath() implements Rule {
     }
 
     /// The longest pause after which the coordinator trusts its own measurements (see `ownPause`).
-    private static Optional<Duration> unnoticed(Written written, PlannedFault planned) {
+    private static Optional<Duration> unnoticed(ParsedScenario written, PlannedFault planned) {
         Optional<Distribution> length =
                 planned.schedule() instanceof During(var span)
                         ? Optional.of(new Constant(span.to().minus(span.from()).toNanos()))
@@ -127,19 +132,19 @@ public record PauseTakenForDeath() implements Rule {
                 .map(it -> noticed.filter(from -> from.compareTo(it) < 0).orElse(it));
     }
 
-    private static Optional<Patience> ofCoordinator(Written written) {
+    private static Optional<Patience> ofCoordinator(ParsedScenario written) {
         var protocol = written.scenario().protocol();
         return protocol.leadership() instanceof Fixed
                 ? detector(written, "when the coordinator resumes, it declares live shards failed")
                 : Optional.empty();
     }
 
-    private static Stream<Patience> ofMembers(Written written) {
+    private static Stream<Patience> ofMembers(ParsedScenario written) {
         return detector(written, "nodes are declared failed during a GC pause").stream();
     }
 
-    private static Optional<Patience> detector(Written written, String consequence) {
-        return Heartbeats.of(written.scenario().protocol())
+    private static Optional<Patience> detector(ParsedScenario written, String consequence) {
+        return DetectorTimeouts.of(written.scenario().protocol())
                 .filter(detector -> detector.watch() instanceof Coordinator)
                 .map(detector ->
                         new Patience(
@@ -152,7 +157,7 @@ public record PauseTakenForDeath() implements Rule {
                                 silence -> detector.tolerate("failure", silence)));
     }
 
-    private static Stream<Patience> ofLeaders(Written written) {
+    private static Stream<Patience> ofLeaders(ParsedScenario written) {
         return switch (written.scenario().protocol().leadership()) {
             case Fixed _, ViewOrder _ -> Stream.empty();
             case Election election ->
@@ -179,7 +184,7 @@ public record PauseTakenForDeath() implements Rule {
         };
     }
 
-    private static Stream<Patience> ofPresence(Written written, Presence presence) {
+    private static Stream<Patience> ofPresence(ParsedScenario written, Presence presence) {
         return ofLeader(
                 written,
                 "presence.timeout",
@@ -190,7 +195,7 @@ public record PauseTakenForDeath() implements Rule {
     }
 
     private static Stream<Patience> ofLeader(
-            Written written,
+            ParsedScenario written,
             String key,
             Duration span,
             String heartbeatKey,
@@ -221,10 +226,14 @@ public record PauseTakenForDeath() implements Rule {
     /// Keeps the margin by which the lease expires earlier for its holder than in the store.
     private static Remedy tolerate(Lease lease, Duration silence) {
         var early =
-                Spans.max(Duration.ZERO, lease.lasts().minus(lease.valid().orElse(lease.lasts())));
+                RoundedDurations.max(
+                        Duration.ZERO, lease.lasts().minus(lease.valid().orElse(lease.lasts())));
         return lease.valid()
                 .map(_ -> Remedy.atLeast(LEADERSHIP + "valid", silence))
                 .orElse(Remedy.NONE)
-                .and(Remedy.atLeast(LEADERSHIP + "lasts", Spans.roundedUp(silence).plus(early)));
+                .and(
+                        Remedy.atLeast(
+                                LEADERSHIP + "lasts",
+                                RoundedDurations.roundedUp(silence).plus(early)));
     }
 }

@@ -11,10 +11,10 @@ import io.faultline.model.leadership.Fixed;
 import io.faultline.model.quorum.Census;
 import io.faultline.model.quorum.Ungated;
 import io.faultline.model.script.Report;
+import io.faultline.scenario.ParsedScenario;
 import io.faultline.scenario.Scenario;
-import io.faultline.scenario.Written;
 import io.faultline.scenario.lint.Contradiction.Setting;
-import io.faultline.scenario.lint.Losses.Loss;
+import io.faultline.scenario.lint.PermanentLosses.Loss;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,10 +29,10 @@ import java.util.stream.Stream;
 @Definition(
         "a quorum of shards survives the planned simultaneous failures; without a quorum, nothing"
                 + " is recovered")
-public record QuorumLostForGood() implements Rule {
+public record QuorumLostForGood() implements LintRule {
 
     @Override
-    public Stream<Contradiction> check(Written written) {
+    public Stream<Contradiction> check(ParsedScenario written) {
         var scenario = written.scenario();
         var protocol = scenario.protocol();
         boolean isJudgedAtOnce =
@@ -50,13 +50,13 @@ public record QuorumLostForGood() implements Rule {
                         .flatMap(loss -> broken(written, loss, total, needed));
     }
 
-    private Stream<Contradiction> broken(Written written, Loss loss, int total, int needed) {
+    private Stream<Contradiction> broken(ParsedScenario written, Loss loss, int total, int needed) {
         var topology = written.scenario().topology();
         return broken(
                 "failed shards are never recovered unless an operator intervenes",
                 "%s shards - %s that fail together = %s < %s needed for a quorum"
                         .formatted(total, loss.count(), total - loss.count(), needed),
-                Losses.grown(
+                PermanentLosses.grown(
                         topology,
                         Math.ceilDiv(
                                 enough(written.scenario(), loss.count()),
@@ -76,11 +76,11 @@ public record QuorumLostForGood() implements Rule {
 
     /// The shards that crash permanently before the first of them is declared failed.
     private static Optional<Loss> crashes(Scenario scenario) {
-        return Heartbeats.alone(scenario.protocol())
+        return DetectorTimeouts.alone(scenario.protocol())
                 .filter(detector -> detector.watch() instanceof Coordinator)
                 .flatMap(detector ->
-                        Losses.together(
-                                Losses.ofCrashes(scenario),
+                        PermanentLosses.together(
+                                PermanentLosses.ofCrashes(scenario),
                                 detector.failure().minus(detector.heartbeat())))
                 .map(loss -> loss.times(partitionsOnNode(scenario.topology())));
     }
@@ -119,6 +119,6 @@ public record QuorumLostForGood() implements Rule {
                 }
             }
         }
-        return Losses.together(losses, suspicion.confirm());
+        return PermanentLosses.together(losses, suspicion.confirm());
     }
 }

@@ -5,8 +5,8 @@ import io.faultline.model.cluster.Discipline;
 import io.faultline.model.recovery.RecoverySettings;
 import io.faultline.model.workload.Retry;
 import io.faultline.model.workload.Workload;
+import io.faultline.scenario.ParsedScenario;
 import io.faultline.scenario.Scenario;
-import io.faultline.scenario.Written;
 import io.faultline.scenario.lint.Contradiction.Setting;
 
 import java.time.Duration;
@@ -17,15 +17,15 @@ import java.util.stream.Stream;
 @Definition(
         "the work that a recovery causes on a node (ingesting entities, and serving client retries"
                 + " after the pause) takes less than the failure timeout")
-public record RecoveryDelaysHeartbeats() implements Rule {
+public record RecoveryDelaysHeartbeats() implements LintRule {
 
     @Override
-    public Stream<Contradiction> check(Written written) {
+    public Stream<Contradiction> check(ParsedScenario written) {
         var scenario = written.scenario();
         var recovery = scenario.protocol().recovery();
         boolean moves =
                 recovery.strategy().levels(recovery).stream().anyMatch(l -> l.movesEntities());
-        return Heartbeats.of(scenario.protocol()).stream()
+        return DetectorTimeouts.of(scenario.protocol()).stream()
                 .filter(_ -> moves)
                 .flatMap(detector ->
                         Stream.concat(
@@ -35,7 +35,7 @@ public record RecoveryDelaysHeartbeats() implements Rule {
 
     /// Checks the time that surviving shards need to ingest the failed shard's entities.
     private Stream<Contradiction> inheritance(
-            Written written, Heartbeats detector, RecoverySettings recovery) {
+            ParsedScenario written, DetectorTimeouts detector, RecoverySettings recovery) {
         var topology = written.scenario().topology();
         int survivors = topology.partitions() - 1;
         int heirs = Math.min(survivors, recovery.spread().orElse(survivors));
@@ -56,12 +56,12 @@ public record RecoveryDelaysHeartbeats() implements Rule {
                         + " that they are declared failed too",
                 "ingest %s · %s entities for each of %s receiving shards = %s > %s %s"
                         .formatted(
-                                Spans.about(transfer.ingest()),
+                                RoundedDurations.about(transfer.ingest()),
                                 share,
                                 heirs,
-                                Spans.about(work),
+                                RoundedDurations.about(work),
                                 detector.name(written, "failure"),
-                                Spans.about(detector.failure())),
+                                RoundedDurations.about(detector.failure())),
                 detector.tolerate(
                         "failure",
                         ingest(transfer.ingest(), share + 1)
@@ -78,7 +78,7 @@ public record RecoveryDelaysHeartbeats() implements Rule {
 
     /// Checks the time to serve the retries of requests that were rejected during the recovery.
     private Stream<Contradiction> backlog(
-            Written written, Heartbeats detector, RecoverySettings recovery) {
+            ParsedScenario written, DetectorTimeouts detector, RecoverySettings recovery) {
         var scenario = written.scenario();
         return scenario.workload().stream()
                 .filter(asked ->
@@ -89,18 +89,18 @@ public record RecoveryDelaysHeartbeats() implements Rule {
     }
 
     private Stream<Contradiction> backlog(
-            Written written,
+            ParsedScenario written,
             Scenario scenario,
-            Heartbeats detector,
+            DetectorTimeouts detector,
             RecoverySettings recovery,
             Workload asked) {
         var topology = scenario.topology();
         var phases = recovery.phases();
         var pause =
-                Spans.mean(phases.detecting())
-                        .plus(Spans.mean(phases.redistributing()))
-                        .plus(Spans.mean(phases.rebalancing()))
-                        .plus(Spans.mean(phases.validating()))
+                RoundedDurations.mean(phases.detecting())
+                        .plus(RoundedDurations.mean(phases.redistributing()))
+                        .plus(RoundedDurations.mean(phases.rebalancing()))
+                        .plus(RoundedDurations.mean(phases.validating()))
                         .plus(
                                 recovery.transfer()
                                         .map(transfer -> transfer.moving(topology.entities()))
@@ -117,13 +117,13 @@ public record RecoveryDelaysHeartbeats() implements Rule {
                         + " them until healthy shards are declared failed",
                 "a pause of %s · rate %s · service %s + heartbeat %s = %s > %s %s"
                         .formatted(
-                                Spans.about(pause),
+                                RoundedDurations.about(pause),
                                 Setting.of(written, "workload.rate").value(),
-                                Spans.about(Spans.mean(asked.service())),
-                                Spans.about(detector.heartbeat()),
-                                Spans.about(silence),
+                                RoundedDurations.about(RoundedDurations.mean(asked.service())),
+                                RoundedDurations.about(detector.heartbeat()),
+                                RoundedDurations.about(silence),
                                 detector.name(written, "failure"),
-                                Spans.about(detector.failure())),
+                                RoundedDurations.about(detector.failure())),
                 detector.tolerate("failure", silence.multipliedBy(2)),
                 detector.setting(written, "failure"),
                 detector.setting(written, "heartbeat"),

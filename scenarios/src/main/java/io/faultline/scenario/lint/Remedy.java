@@ -45,22 +45,23 @@ public record Remedy(List<Change> changes) {
     }
 
     static Remedy atLeast(String path, Duration least) {
-        return bounded(path, Spans.atLeast(least), new Bound(least.toNanos(), true));
+        return bounded(path, RoundedDurations.atLeast(least), new Bound(least.toNanos(), true));
     }
 
     /// A random timeout that begins at a minimum, and is as wide in proportion as the current one.
     static Remedy atLeast(String path, Duration least, Distribution current) {
         double width = current.max() / current.min();
-        var begin = Spans.roundedUp(least);
+        var begin = RoundedDurations.roundedUp(least);
         var end = Duration.ofNanos(Math.round(begin.toNanos() * (width < 10 ? width : 2)));
         return bounded(
                 path,
-                Durations.print(begin) + (end.equals(begin) ? "" : ".." + Spans.atLeast(end)),
+                Durations.print(begin)
+                        + (end.equals(begin) ? "" : ".." + RoundedDurations.atLeast(end)),
                 new Bound(least.toNanos(), true));
     }
 
     static Remedy atMost(String path, Duration most) {
-        return bounded(path, Spans.atMost(most), new Bound(most.toNanos(), false));
+        return bounded(path, RoundedDurations.atMost(most), new Bound(most.toNanos(), false));
     }
 
     private static Remedy bounded(String path, String value, Bound bound) {

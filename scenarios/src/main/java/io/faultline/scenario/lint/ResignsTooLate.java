@@ -3,7 +3,7 @@ package io.faultline.scenario.lint;
 import io.faultline.model.Definition;
 import io.faultline.model.leadership.Election;
 import io.faultline.model.leadership.Leadership;
-import io.faultline.scenario.Written;
+import io.faultline.scenario.ParsedScenario;
 import io.faultline.scenario.lint.Contradiction.Setting;
 
 import java.time.Duration;
@@ -14,20 +14,20 @@ import java.util.stream.Stream;
 /// after its successor is elected.
 @Definition(
         "a leader that cannot reach a majority resigns before the other members elect a new one")
-public record ResignsTooLate() implements Rule {
+public record ResignsTooLate() implements LintRule {
 
     /// With two members, the remaining one is not a majority and cannot elect a successor.
     private static final int LEAST = 3;
 
     @Override
-    public Stream<Contradiction> check(Written written) {
+    public Stream<Contradiction> check(ParsedScenario written) {
         return written.scenario().protocol().leadership() instanceof Election election
                         && written.scenario().topology().nodeIds().size() >= LEAST
                 ? check(written, election)
                 : Stream.empty();
     }
 
-    private Stream<Contradiction> check(Written written, Election election) {
+    private Stream<Contradiction> check(ParsedScenario written, Election election) {
         var loyalty = election.loyalty().orElse(Duration.ZERO);
         var patience = Leadership.longest(election.timeout());
         var key = loyalty.compareTo(patience) > 0 ? "loyalty" : "timeout";
@@ -37,9 +37,14 @@ public record ResignsTooLate() implements Rule {
                 .flatMap(resign ->
                         broken(
                                 "an isolated leader keeps leading for up to %s alongside its successor"
-                                        .formatted(Spans.about(resign.minus(earliest(election)))),
+                                        .formatted(
+                                                RoundedDurations.about(
+                                                        resign.minus(earliest(election)))),
                                 "resign %s > %s %s, after which the others elect another leader"
-                                        .formatted(Spans.about(resign), key, Spans.about(latest)),
+                                        .formatted(
+                                                RoundedDurations.about(resign),
+                                                key,
+                                                RoundedDurations.about(latest)),
                                 Remedy.atMost("protocol.leadership.resign", earliest(election)),
                                 Setting.of(written, "protocol.leadership.resign"),
                                 Setting.of(written, "protocol.leadership." + key)));
@@ -47,7 +52,7 @@ public record ResignsTooLate() implements Rule {
 
     private static Duration earliest(Election election) {
         var loyalty = election.loyalty().orElse(Duration.ZERO);
-        var patience = Spans.least(election.timeout());
+        var patience = RoundedDurations.least(election.timeout());
         return loyalty.compareTo(patience) > 0 ? loyalty : patience;
     }
 }

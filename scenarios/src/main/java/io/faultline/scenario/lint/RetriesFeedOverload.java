@@ -4,7 +4,7 @@ import io.faultline.model.Definition;
 import io.faultline.model.cluster.Workers;
 import io.faultline.model.workload.ClientSettings;
 import io.faultline.model.workload.Workload;
-import io.faultline.scenario.Written;
+import io.faultline.scenario.ParsedScenario;
 import io.faultline.scenario.format.Yaml;
 import io.faultline.scenario.lint.Contradiction.Setting;
 
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 @Definition(
         "the load with client retries stays below the workers' capacity, or the queue drains within"
                 + " the client timeout, or a circuit breaker stops the retries")
-public record RetriesFeedOverload() implements Rule {
+public record RetriesFeedOverload() implements LintRule {
 
     private static final double NANOS_PER_SECOND = 1e9;
 
@@ -43,7 +43,7 @@ public record RetriesFeedOverload() implements Rule {
     private record Storm(double load, Duration after, String words) {}
 
     @Override
-    public Stream<Contradiction> check(Written written) {
+    public Stream<Contradiction> check(ParsedScenario written) {
         return written.scenario().workload().stream()
                 .flatMap(asked ->
                         asked.workers().stream()
@@ -54,7 +54,7 @@ public record RetriesFeedOverload() implements Rule {
     }
 
     private Stream<Contradiction> check(
-            Written written, Workload asked, Workers workers, ClientSettings clients) {
+            ParsedScenario written, Workload asked, Workers workers, ClientSettings clients) {
         double service = asked.service().mean() / workers.count();
         double busy = asked.rate().perSecond() * service / NANOS_PER_SECOND;
         if (busy >= 1 || isBounded(service, workers, clients)) {
@@ -80,7 +80,7 @@ public record RetriesFeedOverload() implements Rule {
         clients.backoff().ifPresent(_ -> settings.add(2, "workload.clients.backoff"));
         return broken(
                 "once a backlog exceeds %s, clients retry the queued requests and it never drains"
-                        .formatted(Spans.about(storm.get().after())),
+                        .formatted(RoundedDurations.about(storm.get().after())),
                 "%s = %s %% of the workers' capacity"
                         .formatted(storm.get().words(), Math.round(100 * storm.get().load())),
                 remedies(written, workers, busy, service, clients),
@@ -90,7 +90,11 @@ public record RetriesFeedOverload() implements Rule {
     /// A short queue rejects requests, and a rejected client retries at once unless it has a
     /// backoff. With very many retries, that is another storm.
     private static List<Remedy> remedies(
-            Written written, Workers workers, double busy, double service, ClientSettings clients) {
+            ParsedScenario written,
+            Workers workers,
+            double busy,
+            double service,
+            ClientSettings clients) {
         long length = Math.max(1, Math.round(clients.timeout().toNanos() / service / 2));
         var queue =
                 written.places().node("workload.workers").orElse(null) instanceof Yaml.Scalar
@@ -133,7 +137,7 @@ public record RetriesFeedOverload() implements Rule {
     /// The storm of an open-loop workload, in which each arriving request is retried. The first few
     /// retries may be enough, if they fit into the run.
     private static Optional<Storm> ofRequests(
-            Written written, double busy, ClientSettings clients) {
+            ParsedScenario written, double busy, ClientSettings clients) {
         if (clients.budget().isPresent()) {
             double again = Math.min(clients.retries(), clients.budget().get().share().value());
             return Optional.of(
@@ -160,11 +164,13 @@ public record RetriesFeedOverload() implements Rule {
                                                 .formatted(made, clients.retries()))));
     }
 
-    private static String arrivals(Written written) {
+    private static String arrivals(ParsedScenario written) {
         return "rate %s · service %s"
                 .formatted(
                         Setting.of(written, "workload.rate").value(),
-                        Spans.about(Spans.mean(written.scenario().workload().get().service())));
+                        RoundedDurations.about(
+                                RoundedDurations.mean(
+                                        written.scenario().workload().get().service())));
     }
 
     /// The storm of a closed-loop workload: each user sends, retries, gives up, thinks and repeats.
@@ -183,7 +189,7 @@ public record RetriesFeedOverload() implements Rule {
                         "%s users at %.3g requests per second · service %s",
                         users,
                         questions / takes * NANOS_PER_SECOND,
-                        Spans.about(Spans.mean(asked.service()))));
+                        RoundedDurations.about(RoundedDurations.mean(asked.service()))));
     }
 
     /// The time that a client without responses takes to send a number of retries.

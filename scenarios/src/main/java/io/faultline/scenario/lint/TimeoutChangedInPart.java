@@ -1,11 +1,11 @@
 package io.faultline.scenario.lint;
 
 import io.faultline.model.Definition;
-import io.faultline.scenario.Written;
+import io.faultline.scenario.ParsedScenario;
 import io.faultline.scenario.format.Durations;
 import io.faultline.scenario.lint.Contradiction.Setting;
-import io.faultline.scenario.preset.Amount;
 import io.faultline.scenario.preset.Formula;
+import io.faultline.scenario.preset.ParameterValue;
 import io.faultline.scenario.preset.Presets;
 
 import java.time.Duration;
@@ -20,12 +20,12 @@ import java.util.stream.Stream;
 @Definition(
         "with a preset, all settings derived from one timeout of the real system agree on its"
                 + " value")
-public record TimeoutChangedInPart() implements Rule {
+public record TimeoutChangedInPart() implements LintRule {
 
     private static final String PROTOCOL = "protocol.";
 
     @Override
-    public Stream<Contradiction> check(Written written) {
+    public Stream<Contradiction> check(ParsedScenario written) {
         return written.places().preset().stream()
                 .flatMap(preset ->
                         Presets.parameters(preset).keySet().stream()
@@ -33,7 +33,7 @@ public record TimeoutChangedInPart() implements Rule {
     }
 
     /// @param parameter the timeout of the real system
-    private Stream<Contradiction> check(Written written, String preset, String parameter) {
+    private Stream<Contradiction> check(ParsedScenario written, String preset, String parameter) {
         var following = new LinkedHashMap<>(Presets.formulas(preset));
         following.values().removeIf(formula -> !formula.goesBy(parameter));
         var itself =
@@ -81,7 +81,7 @@ public record TimeoutChangedInPart() implements Rule {
                                 .map(path -> Remedy.remove(PROTOCOL + path))
                                 .reduce(
                                         Remedy.set(
-                                                Remedies.nameIn(written, parameter),
+                                                RemedyVerifier.nameIn(written, parameter),
                                                 written.system()
                                                         .orElseThrow()
                                                         .text(parameter, timeout)),
@@ -91,7 +91,8 @@ public record TimeoutChangedInPart() implements Rule {
                                 .toArray(Setting[]::new));
     }
 
-    private static Map<String, Amount> with(String preset, String parameter, Amount value) {
+    private static Map<String, ParameterValue> with(
+            String preset, String parameter, ParameterValue value) {
         return Presets.withDefaults(preset, Map.of(parameter, value));
     }
 
@@ -99,21 +100,21 @@ public record TimeoutChangedInPart() implements Rule {
     private static double slope(Formula formula, String preset, String parameter) {
         var usual = Presets.defaults(preset);
         var today = usual.get(parameter);
-        var twice = new Amount(2 * today.value(), today.isTime());
+        var twice = new ParameterValue(2 * today.value(), today.isTime());
         return (formula.begin(with(preset, parameter, twice)).value()
                         - formula.begin(usual).value())
                 / today.value();
     }
 
     /// The timeout that gives a setting its value, assuming a slope of 1.
-    private static Amount timeout(
-            Formula formula, Map<String, Amount> usual, String parameter, Duration value) {
-        return new Amount(
+    private static ParameterValue timeout(
+            Formula formula, Map<String, ParameterValue> usual, String parameter, Duration value) {
+        return new ParameterValue(
                 usual.get(parameter).value() + value.toNanos() - formula.begin(usual).value(),
                 true);
     }
 
-    private static boolean isOfPreset(Written written, String path) {
+    private static boolean isOfPreset(ParsedScenario written, String path) {
         return written.places()
                 .of(PROTOCOL + path)
                 .filter(place -> place.preset().isPresent())
@@ -121,7 +122,7 @@ public record TimeoutChangedInPart() implements Rule {
     }
 
     /// A time, or the beginning of a range; nothing if it is neither.
-    private static Optional<Duration> value(Written written, String path) {
+    private static Optional<Duration> value(ParsedScenario written, String path) {
         try {
             return written.places()
                     .value(PROTOCOL + path)

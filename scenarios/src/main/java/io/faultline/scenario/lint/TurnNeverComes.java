@@ -2,7 +2,7 @@ package io.faultline.scenario.lint;
 
 import io.faultline.model.Definition;
 import io.faultline.model.recovery.RecoverySettings.Contention;
-import io.faultline.scenario.Written;
+import io.faultline.scenario.ParsedScenario;
 import io.faultline.scenario.lint.Contradiction.Setting;
 
 import java.util.stream.Stream;
@@ -12,18 +12,18 @@ import java.util.stream.Stream;
 @Definition(
         "a recovery waits for its turn (`lockTimeout`) at least as long as the previous recovery"
                 + " takes")
-public record TurnNeverComes() implements Rule {
+public record TurnNeverComes() implements LintRule {
 
     @Override
-    public Stream<Contradiction> check(Written written) {
+    public Stream<Contradiction> check(ParsedScenario written) {
         var recovery = written.scenario().protocol().recovery();
         int survivable = (written.scenario().topology().partitions() - 1) / 2;
         var phases = recovery.strategy().levels(recovery).getFirst().phases();
         var usual =
-                Spans.mean(phases.detecting())
-                        .plus(Spans.mean(phases.redistributing()))
-                        .plus(Spans.mean(phases.rebalancing()))
-                        .plus(Spans.mean(phases.validating()));
+                RoundedDurations.mean(phases.detecting())
+                        .plus(RoundedDurations.mean(phases.redistributing()))
+                        .plus(RoundedDurations.mean(phases.rebalancing()))
+                        .plus(RoundedDurations.mean(phases.validating()));
         if (recovery.contention() != Contention.QUEUE
                 || recovery.brakes().isPresent()
                 || survivable <= recovery.maxConcurrent()
@@ -37,7 +37,9 @@ public record TurnNeverComes() implements Rule {
                                         ? "one shard"
                                         : recovery.maxConcurrent() + " shards"),
                 "lockTimeout %s < %s, the typical duration of a recovery"
-                        .formatted(Spans.about(recovery.lockTimeout().get()), Spans.about(usual)),
+                        .formatted(
+                                RoundedDurations.about(recovery.lockTimeout().get()),
+                                RoundedDurations.about(usual)),
                 Remedy.atLeast(
                         "protocol.recovery.lockTimeout",
                         usual.multipliedBy(

@@ -3,7 +3,7 @@ package io.faultline.scenario.lint;
 import io.faultline.model.Definition;
 import io.faultline.model.None;
 import io.faultline.model.recovery.RecoverySettings.Contention;
-import io.faultline.scenario.Written;
+import io.faultline.scenario.ParsedScenario;
 import io.faultline.scenario.lint.Contradiction.Setting;
 
 import java.util.stream.Stream;
@@ -11,10 +11,10 @@ import java.util.stream.Stream;
 /// Lint rule that flags colliding recoveries whose backoff has no jitter. They retry in lockstep
 /// and collide again, until all have used up their attempts.
 @Definition("recoveries that collide back off for different durations")
-public record TurnsCollide() implements Rule {
+public record TurnsCollide() implements LintRule {
 
     @Override
-    public Stream<Contradiction> check(Written written) {
+    public Stream<Contradiction> check(ParsedScenario written) {
         var recovery = written.scenario().protocol().recovery();
         int survivable = (written.scenario().topology().partitions() - 1) / 2;
         if (recovery.contention() != Contention.COLLIDE

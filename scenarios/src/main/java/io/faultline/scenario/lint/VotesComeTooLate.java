@@ -5,7 +5,7 @@ import io.faultline.model.cluster.NodeId;
 import io.faultline.model.cluster.Topology;
 import io.faultline.model.leadership.Election;
 import io.faultline.model.leadership.Leadership;
-import io.faultline.scenario.Written;
+import io.faultline.scenario.ParsedScenario;
 import io.faultline.scenario.lint.Contradiction.Setting;
 
 import java.time.Duration;
@@ -14,16 +14,16 @@ import java.util.stream.Stream;
 /// Lint rule that flags an election timeout shorter than the round trip to the nearest majority.
 /// Each candidate then starts a new election before its votes arrive, so none is ever elected.
 @Definition("a candidate waits for votes longer than their round trip takes")
-public record VotesComeTooLate() implements Rule {
+public record VotesComeTooLate() implements LintRule {
 
     @Override
-    public Stream<Contradiction> check(Written written) {
+    public Stream<Contradiction> check(ParsedScenario written) {
         return written.scenario().protocol().leadership() instanceof Election election
                 ? check(written, election)
                 : Stream.empty();
     }
 
-    private Stream<Contradiction> check(Written written, Election election) {
+    private Stream<Contradiction> check(ParsedScenario written, Election election) {
         var topology = written.scenario().topology();
         var key = election.retry().isPresent() ? "retry" : "timeout";
         var patience = Leadership.longest(election.retry().orElse(election.timeout()));
@@ -40,8 +40,8 @@ public record VotesComeTooLate() implements Rule {
                 "the longest %s %s < %s, the round trip to the nearest majority"
                         .formatted(
                                 Setting.name(written, "protocol.leadership." + key),
-                                Spans.about(patience),
-                                Spans.about(shortest)),
+                                RoundedDurations.about(patience),
+                                RoundedDurations.about(shortest)),
                 Remedy.atLeast(
                         "protocol.leadership." + key,
                         shortest.multipliedBy(10),
@@ -59,8 +59,8 @@ public record VotesComeTooLate() implements Rule {
         int others = topology.nodeIds().size() / 2;
         return topology.nodeIds().stream()
                 .filter(voter -> !voter.equals(candidate))
-                .map(voter -> Arrivals.latency(topology, candidate, voter))
-                .map(way -> Spans.least(way).multipliedBy(2))
+                .map(voter -> SampledHeartbeats.latency(topology, candidate, voter))
+                .map(way -> RoundedDurations.least(way).multipliedBy(2))
                 .sorted()
                 .skip(Math.max(0, others - 1))
                 .findFirst()

@@ -9,8 +9,8 @@ import io.faultline.model.recovery.OwnStrategy;
 import io.faultline.model.recovery.RecoverySettings.Contention;
 import io.faultline.model.script.Arrive;
 import io.faultline.model.script.Report;
+import io.faultline.scenario.ParsedScenario;
 import io.faultline.scenario.Scenario;
-import io.faultline.scenario.Written;
 import io.faultline.scenario.lint.Contradiction.Setting;
 
 import java.util.List;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /// Lint rule that flags settings in a scenario file that have no effect because of other settings,
 /// such as a backoff when there is only one attempt.
 @Definition("every setting in the file has an effect")
-public record WithoutEffect() implements Rule {
+public record WithoutEffect() implements LintRule {
 
     /// Settings that have no effect under a condition.
     ///
@@ -100,7 +100,7 @@ public record WithoutEffect() implements Rule {
                             "there are no faults to limit"));
 
     @Override
-    public Stream<Contradiction> check(Written written) {
+    public Stream<Contradiction> check(ParsedScenario written) {
         return IDLE.stream()
                 .filter(idle -> idle.condition().test(written.scenario()))
                 .flatMap(idle ->

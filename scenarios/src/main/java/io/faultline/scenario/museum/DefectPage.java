@@ -67,7 +67,7 @@ public record DefectPage(Defect defect) {
                         defect.release(),
                         defect.date().orElse("no known report"),
                         defect.sources().stream()
-                                .map(ExhibitPage::link)
+                                .map(IncidentPage::link)
                                 .collect(Collectors.joining(", ")),
                         defect.verdict(),
                         defect.told().strip(),

@@ -51,9 +51,9 @@ public final class Museum {
     }
 
     /// All incidents, in file order.
-    public List<Exhibit> all() {
+    public List<IncidentReproduction> all() {
         return incidents.entrySet().stream()
-                .map(entry -> new Exhibit(entry.getKey(), entry.getValue()))
+                .map(entry -> new IncidentReproduction(entry.getKey(), entry.getValue()))
                 .toList();
     }
 
@@ -65,7 +65,7 @@ public final class Museum {
     /// Looks up an incident by name, with or without the `museum/` prefix.
     ///
     /// @throws ScenarioException if there is no such incident
-    public Exhibit find(String name) {
+    public IncidentReproduction find(String name) {
         var plain = name.startsWith(PACK) ? name.substring(PACK.length()) : name;
         var incident = incidents.get(plain);
         if (incident == null) {
@@ -75,6 +75,6 @@ public final class Museum {
                     "unknown incident"
                             + (hint.isEmpty() ? "; see './faultline museum list'" : hint));
         }
-        return new Exhibit(plain, incident);
+        return new IncidentReproduction(plain, incident);
     }
 }

@@ -1,6 +1,6 @@
 package io.faultline.scenario.preset;
 
-import io.faultline.scenario.format.Inputs;
+import io.faultline.scenario.format.DataFiles;
 import io.faultline.scenario.format.Names;
 import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
@@ -26,14 +26,14 @@ import java.util.stream.Stream;
 ///
 /// @param place where the scenario names the preset
 /// @param parameters the parameters that the scenario or the file sets
-record ChosenPreset(String name, Place place, Map<String, Amount> parameters) {
+record ChosenPreset(String name, Place place, Map<String, ParameterValue> parameters) {
 
     private static final String KIND = "kind";
     private static final String FILE = "file";
     private static final String MASTER = "master";
 
     /// Parses the value of `preset` and reports any problems; empty if it names no known preset.
-    static Optional<ChosenPreset> read(Yaml given, Inputs inputs) {
+    static Optional<ChosenPreset> read(Yaml given, DataFiles inputs) {
         var problems = inputs.problems();
         var named = given instanceof Mapping mapping ? mapping.get(KIND).orElse(null) : given;
         if (!(named instanceof Scalar(var place, var name, var type))) {
@@ -51,7 +51,7 @@ record ChosenPreset(String name, Place place, Map<String, Amount> parameters) {
             problems.add(place, Presets.unknown(name));
             return Optional.empty();
         }
-        var parameters = new HashMap<String, Amount>(); // has no order
+        var parameters = new HashMap<String, ParameterValue>(); // has no order
         if (given instanceof Mapping mapping) {
             mapping.entries().stream()
                     .filter(entry ->
@@ -63,7 +63,7 @@ record ChosenPreset(String name, Place place, Map<String, Amount> parameters) {
     }
 
     private static void add(
-            String preset, Entry entry, Map<String, Amount> parameters, Problems problems) {
+            String preset, Entry entry, Map<String, ParameterValue> parameters, Problems problems) {
         var known = Presets.parameters(preset);
         var meant = meant(known, entry.name());
         if (meant.isEmpty()) {
@@ -105,8 +105,8 @@ record ChosenPreset(String name, Place place, Map<String, Amount> parameters) {
     /// file and line.
     ///
     /// @param overridden the parameters that the scenario sets itself
-    private static Map<String, Amount> inFile(
-            String preset, Mapping given, Set<String> overridden, Inputs inputs) {
+    private static Map<String, ParameterValue> inFile(
+            String preset, Mapping given, Set<String> overridden, DataFiles inputs) {
         var file = name(given, FILE, inputs.problems());
         var master =
                 fileKeys(preset).contains(MASTER)

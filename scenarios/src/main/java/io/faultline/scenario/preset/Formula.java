@@ -39,14 +39,14 @@ public record Formula(String text) {
     }
 
     /// Evaluates the formula and formats the result in scenario syntax.
-    public String fill(Map<String, Amount> parameters) {
+    public String fill(Map<String, ParameterValue> parameters) {
         return Arrays.stream(text.substring(SIGN.length()).split(" \\.\\. "))
                 .map(part -> value(part, parameters).text())
                 .collect(Collectors.joining(".."));
     }
 
     /// Evaluates the formula; for a range, its lower bound.
-    public Amount begin(Map<String, Amount> parameters) {
+    public ParameterValue begin(Map<String, ParameterValue> parameters) {
         return value(text.substring(SIGN.length()).split(" \\.\\. ")[0], parameters);
     }
 
@@ -56,7 +56,9 @@ public record Formula(String text) {
     ///   the parameter does not count as clamped
     /// @return a text such as `is clamped to 40s: at least 2 * tickTime and at most 20 * tickTime`
     static Optional<String> cut(
-            String parameter, Collection<Formula> formulas, Map<String, Amount> parameters) {
+            String parameter,
+            Collection<Formula> formulas,
+            Map<String, ParameterValue> parameters) {
         var own = SIGN + parameter;
         var limits = own + " at ";
         return formulas.stream().anyMatch(it -> it.text.equals(own))
@@ -74,7 +76,7 @@ public record Formula(String text) {
                                                         .replace(" at ", " and at ")));
     }
 
-    private static Amount value(String part, Map<String, Amount> parameters) {
+    private static ParameterValue value(String part, Map<String, ParameterValue> parameters) {
         var limited = part.split(" at ");
         var value = sum(limited[0], parameters);
         for (var clause : List.of(limited).subList(1, limited.length)) {
@@ -85,7 +87,7 @@ public record Formula(String text) {
             }
             double bound = sum(limit.substring(limit.indexOf(' ') + 1), parameters).value();
             value =
-                    new Amount(
+                    new ParameterValue(
                             limit.startsWith("most")
                                     ? Math.min(value.value(), bound)
                                     : Math.max(value.value(), bound),
@@ -94,7 +96,7 @@ public record Formula(String text) {
         return value;
     }
 
-    private static Amount sum(String part, Map<String, Amount> parameters) {
+    private static ParameterValue sum(String part, Map<String, ParameterValue> parameters) {
         var words = List.of(part.split(" "));
         double sum = 0;
         double product = 0;
@@ -113,16 +115,16 @@ public record Formula(String text) {
                 }
             }
         }
-        return new Amount(sum + product, isTime);
+        return new ParameterValue(sum + product, isTime);
     }
 
-    private static Amount amount(String word, Map<String, Amount> parameters) {
+    private static ParameterValue amount(String word, Map<String, ParameterValue> parameters) {
         var parameter = parameters.get(word);
         if (parameter != null) {
             return parameter;
         }
         return word.matches("[0-9.]+")
-                ? new Amount(Double.parseDouble(word), false)
-                : Amount.of(Durations.parse(word));
+                ? new ParameterValue(Double.parseDouble(word), false)
+                : ParameterValue.of(Durations.parse(word));
     }
 }

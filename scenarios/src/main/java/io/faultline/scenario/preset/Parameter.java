@@ -25,18 +25,18 @@ public record Parameter(
     /// parameter, `true` is 1.
     ///
     /// @throws IllegalArgumentException if the text is malformed; the message gives the reason
-    Amount read(String text) {
+    ParameterValue read(String text) {
         if (unit.isEmpty() && text.matches("true|false")) {
-            return new Amount(text.equals("true") ? 1 : 0, false);
+            return new ParameterValue(text.equals("true") ? 1 : 0, false);
         }
         boolean isNumber = text.matches("[0-9]+(\\.[0-9]+)?");
         if (unit.isEmpty()) {
             if (!isNumber) {
                 throw new IllegalArgumentException("'" + text + "' is not a number");
             }
-            return new Amount(Double.parseDouble(text), false);
+            return new ParameterValue(Double.parseDouble(text), false);
         }
-        return Amount.of(Durations.parse(isNumber ? text + unit.get() : text));
+        return ParameterValue.of(Durations.parse(isNumber ? text + unit.get() : text));
     }
 
     /// Whether `name` refers to the parameter `known`. Case and punctuation are ignored, and `name`

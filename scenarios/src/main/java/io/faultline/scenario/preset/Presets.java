@@ -1,7 +1,7 @@
 package io.faultline.scenario.preset;
 
 import io.faultline.scenario.format.Binder;
-import io.faultline.scenario.format.Inputs;
+import io.faultline.scenario.format.DataFiles;
 import io.faultline.scenario.format.Names;
 import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
@@ -96,7 +96,7 @@ public final class Presets {
 
     /// Merges the settings of the scenario's preset, if any, into the scenario. Reports the
     /// behaviour of the real system that the preset omits.
-    public static Mapping fill(Mapping scenario, Inputs inputs) {
+    public static Mapping fill(Mapping scenario, DataFiles inputs) {
         if (!(scenario.get(PROTOCOL).orElse(null) instanceof Mapping protocol)
                 || protocol.get(KEY).isEmpty()) {
             return scenario;
@@ -120,7 +120,7 @@ public final class Presets {
     }
 
     /// One remark for each parameter that the real system would clamp.
-    private static Stream<String> cuts(String name, Map<String, Amount> given) {
+    private static Stream<String> cuts(String name, Map<String, ParameterValue> given) {
         if (given.isEmpty()) {
             return Stream.empty();
         }
@@ -147,7 +147,8 @@ public final class Presets {
 
     /// Replaces each parameter that is left at a derived default by that default, such as `2 *
     /// tickTime`.
-    private static Formula spelledOut(String name, Formula formula, Map<String, Amount> given) {
+    private static Formula spelledOut(
+            String name, Formula formula, Map<String, ParameterValue> given) {
         var text = formula.text();
         for (var entry : parameters(name).entrySet()) {
             if (entry.getValue().isDerived() && !given.containsKey(entry.getKey())) {
@@ -165,12 +166,12 @@ public final class Presets {
     /// The parameters that a scenario passes to its preset.
     ///
     /// @param folder the directory against which a configuration `file` is resolved
-    public static Map<String, Amount> given(Mapping scenario, Optional<Path> folder) {
+    public static Map<String, ParameterValue> given(Mapping scenario, Optional<Path> folder) {
         return scenario.get(PROTOCOL)
                 .filter(Mapping.class::isInstance)
                 .flatMap(protocol -> ((Mapping) protocol).get(KEY))
                 .flatMap(preset ->
-                        ChosenPreset.read(preset, new Inputs(folder, new Problems(), _ -> {})))
+                        ChosenPreset.read(preset, new DataFiles(folder, new Problems(), _ -> {})))
                 .map(ChosenPreset::parameters)
                 .orElse(Map.of());
     }
@@ -194,14 +195,15 @@ public final class Presets {
 
     /// A preset with its formulas evaluated for the given parameters and the defaults of the
     /// others.
-    private static Mapping filled(String name, Map<String, Amount> given) {
+    private static Mapping filled(String name, Map<String, ParameterValue> given) {
         var preset = written(name);
         var parameters = withDefaults(name, given);
         return (Mapping) filled(preset, parameters);
     }
 
     /// All parameters of a preset: those that are given, and the defaults of the others.
-    public static Map<String, Amount> withDefaults(String name, Map<String, Amount> given) {
+    public static Map<String, ParameterValue> withDefaults(
+            String name, Map<String, ParameterValue> given) {
         var values = new HashMap<>(given); // has no order
         parameters(name)
                 .forEach((key, parameter) ->
@@ -222,7 +224,7 @@ public final class Presets {
     }
 
     /// The default values of a preset's parameters.
-    public static Map<String, Amount> defaults(String name) {
+    public static Map<String, ParameterValue> defaults(String name) {
         return withDefaults(name, Map.of());
     }
 
@@ -241,7 +243,7 @@ public final class Presets {
         return (Mapping) all().get(name).orElseThrow();
     }
 
-    private static Yaml filled(Yaml node, Map<String, Amount> parameters) {
+    private static Yaml filled(Yaml node, Map<String, ParameterValue> parameters) {
         return switch (node) {
             case Scalar(var place, var text, _) ->
                     Formula.is(text) ? reckoned(place, new Formula(text).fill(parameters)) : node;

@@ -18,17 +18,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Extracts the parameters of a preset from a configuration file of the real system, such as
-/// `zoo.cfg`. Matches the file's keys against the system's [FileLayout], rejects conflicting or
-/// unreadable values, and notes for the user which values were read, ignored or left at their
+/// `zoo.cfg`. Matches the file's keys against the system's [ConfigFileLayout], rejects conflicting
+/// or unreadable values, and notes for the user which values were read, ignored or left at their
 /// defaults.
 final class SettingsFile {
     private static final int MOST_IGNORED = 3;
 
     private final Request request;
-    private final FileLayout layout;
+    private final ConfigFileLayout layout;
     private final List<ConfigEntry> entries;
     private final boolean isOfSystem;
-    private final Map<String, Amount> parameters = new HashMap<>(); // has no order
+    private final Map<String, ParameterValue> parameters = new HashMap<>(); // has no order
     private final List<String> notes = new ArrayList<>();
     private int found;
 
@@ -44,7 +44,7 @@ final class SettingsFile {
             Optional<Scalar> master,
             Set<String> overridden) {}
 
-    private SettingsFile(Request request, FileLayout layout, ConfigFormat format) {
+    private SettingsFile(Request request, ConfigFileLayout layout, ConfigFormat format) {
         this.request = request;
         this.layout = layout;
         var all = format.read(request.file());
@@ -74,7 +74,7 @@ final class SettingsFile {
     ///
     /// @throws ConfigException if the file cannot be parsed
     static SettingsFile read(Request request) {
-        var layout = FileLayout.of(request.preset());
+        var layout = ConfigFileLayout.of(request.preset());
         var format = ConfigFormat.of(request.file(), layout.format());
         try {
             return new SettingsFile(request, layout, format);
@@ -91,7 +91,7 @@ final class SettingsFile {
         }
     }
 
-    private static Optional<SettingsFile> asPlainList(Request request, FileLayout layout) {
+    private static Optional<SettingsFile> asPlainList(Request request, ConfigFileLayout layout) {
         try {
             return Optional.of(new SettingsFile(request, layout, ConfigFormat.HCL));
         } catch (ConfigException _) {
@@ -99,7 +99,7 @@ final class SettingsFile {
         }
     }
 
-    Map<String, Amount> parameters() {
+    Map<String, ParameterValue> parameters() {
         return parameters;
     }
 
@@ -198,9 +198,9 @@ final class SettingsFile {
         return List.copyOf(last.values());
     }
 
-    private Optional<Amount> value(String name, Parameter parameter, ConfigEntry entry) {
+    private Optional<ParameterValue> value(String name, Parameter parameter, ConfigEntry entry) {
         try {
-            return FileValues.read(parameter, entry, entries);
+            return ConfigValueParser.read(parameter, entry, entries);
         } catch (IllegalArgumentException e) {
             throw new ConfigException(
                     entry.place(),

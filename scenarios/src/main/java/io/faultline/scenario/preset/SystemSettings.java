@@ -1,7 +1,7 @@
 package io.faultline.scenario.preset;
 
 import io.faultline.scenario.format.Durations;
-import io.faultline.scenario.format.Places;
+import io.faultline.scenario.format.SettingLocations;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -32,13 +32,14 @@ public final class SystemSettings {
                     .toList();
 
     private final String preset;
-    private final Map<String, Amount> given;
+    private final Map<String, ParameterValue> given;
     private final SequencedMap<String, Parameter> parameters;
     private final SequencedMap<String, Formula> derived = new LinkedHashMap<>();
 
     /// @param given the system's settings that are not at their defaults
     /// @param places where the scenario's settings come from
-    public SystemSettings(String preset, Map<String, Amount> given, Places places) {
+    public SystemSettings(
+            String preset, Map<String, ParameterValue> given, SettingLocations places) {
         this.preset = preset;
         this.given = given;
         this.parameters = Presets.parameters(preset);
@@ -55,7 +56,7 @@ public final class SystemSettings {
     }
 
     /// The current value of a setting of the system.
-    public Amount value(String name) {
+    public ParameterValue value(String name) {
         return values(Map.of()).get(name);
     }
 
@@ -86,7 +87,7 @@ public final class SystemSettings {
     }
 
     /// Reads a value of a setting; empty if it is malformed.
-    public Optional<Amount> read(String name, String text) {
+    public Optional<ParameterValue> read(String name, String text) {
         try {
             return Optional.of(parameters.get(name).read(text));
         } catch (IllegalArgumentException _) {
@@ -95,12 +96,12 @@ public final class SystemSettings {
     }
 
     /// Formats a value: as a bare number if the name states the unit, as in `timeout.ms`.
-    public String text(String name, Amount value) {
+    public String text(String name, ParameterValue value) {
         return NAMES_ITS_UNIT.matcher(name).matches() ? bare(name, value) : value.text();
     }
 
     /// Formats a value in the system's own unit, if it is a whole number of them.
-    public String bare(String name, Amount value) {
+    public String bare(String name, ParameterValue value) {
         if (parameters.get(name).is().matches("true|false")) {
             return String.valueOf(value.value() != 0);
         }
@@ -111,7 +112,7 @@ public final class SystemSettings {
     }
 
     /// All settings of the system, with some changes applied.
-    private Map<String, Amount> values(Map<String, Amount> changes) {
+    private Map<String, ParameterValue> values(Map<String, ParameterValue> changes) {
         var all = new LinkedHashMap<>(given);
         all.putAll(changes);
         return Presets.withDefaults(preset, all);
@@ -122,11 +123,11 @@ public final class SystemSettings {
     /// side effects.
     ///
     /// @return empty if the system cannot be configured that way
-    public Optional<Map<String, Amount>> solve(
-            String path, double bound, boolean isMinimum, Map<String, Amount> changes) {
+    public Optional<Map<String, ParameterValue>> solve(
+            String path, double bound, boolean isMinimum, Map<String, ParameterValue> changes) {
         var formula = derived.get(path);
         var unlimited = new Formula(formula.text().split(" \\.\\. | at ")[0]);
-        var solutions = new ArrayList<Map<String, Amount>>();
+        var solutions = new ArrayList<Map<String, ParameterValue>>();
         for (var name : names(unlimited).toList()) {
             solve(unlimited, name, bound, isMinimum, changes)
                     .ifPresent(first ->
@@ -143,16 +144,16 @@ public final class SystemSettings {
     }
 
     /// Bisects the round values of one setting. Formulas grow with the settings that matter here.
-    private Optional<Map<String, Amount>> solve(
+    private Optional<Map<String, ParameterValue>> solve(
             Formula formula,
             String name,
             double bound,
             boolean isMinimum,
-            Map<String, Amount> changes) {
+            Map<String, ParameterValue> changes) {
         var today = values(changes).get(name);
         DoublePredicate fits =
                 value -> {
-                    var tried = with(changes, name, new Amount(value, today.isTime()));
+                    var tried = with(changes, name, new ParameterValue(value, today.isTime()));
                     double result = formula.begin(values(tried)).value();
                     return isMinimum ? result >= bound : result <= bound;
                 };
@@ -177,17 +178,21 @@ public final class SystemSettings {
         }
         return low == candidates.size()
                 ? Optional.empty()
-                : Optional.of(with(changes, name, new Amount(candidates.get(low), today.isTime())));
+                : Optional.of(
+                        with(
+                                changes,
+                                name,
+                                new ParameterValue(candidates.get(low), today.isTime())));
     }
 
-    private static Map<String, Amount> with(
-            Map<String, Amount> changes, String name, Amount value) {
+    private static Map<String, ParameterValue> with(
+            Map<String, ParameterValue> changes, String name, ParameterValue value) {
         var all = new LinkedHashMap<>(changes);
         all.put(name, value);
         return all;
     }
 
-    private boolean slowsHeartbeats(Map<String, Amount> changes) {
+    private boolean slowsHeartbeats(Map<String, ParameterValue> changes) {
         return derived.entrySet().stream()
                 .filter(it -> it.getKey().endsWith(".heartbeat") || it.getKey().endsWith(".renew"))
                 .map(Map.Entry::getValue)
@@ -195,7 +200,7 @@ public final class SystemSettings {
                         it.begin(values(changes)).value() > it.begin(values(Map.of())).value());
     }
 
-    private long effects(Map<String, Amount> changes) {
+    private long effects(Map<String, ParameterValue> changes) {
         var before = values(Map.of());
         var after = values(changes);
         return derived.values().stream()

@@ -1,9 +1,9 @@
 package io.faultline.scenario.program;
 
 import io.faultline.report.verdict.Assertion;
+import io.faultline.report.verdict.AssertionType;
 import io.faultline.report.verdict.Assertions;
 import io.faultline.report.verdict.Assertions.Unnamed;
-import io.faultline.report.verdict.Demand;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -183,13 +183,13 @@ public final class AssertionCalls {
     }
 
     /// The assertion type of an SDK method; for example, `alwaysLessThan` is a kind of `always`.
-    private static Optional<Demand> demand(String method) {
+    private static Optional<AssertionType> demand(String method) {
         return switch (method) {
-            case "alwaysOrUnreachable" -> Optional.of(Demand.ALWAYS_OR_UNREACHABLE);
-            case "reachable" -> Optional.of(Demand.REACHABLE);
-            case "unreachable" -> Optional.of(Demand.UNREACHABLE);
-            case String it when it.startsWith("always") -> Optional.of(Demand.ALWAYS);
-            case String it when it.startsWith("sometimes") -> Optional.of(Demand.SOMETIMES);
+            case "alwaysOrUnreachable" -> Optional.of(AssertionType.ALWAYS_OR_UNREACHABLE);
+            case "reachable" -> Optional.of(AssertionType.REACHABLE);
+            case "unreachable" -> Optional.of(AssertionType.UNREACHABLE);
+            case String it when it.startsWith("always") -> Optional.of(AssertionType.ALWAYS);
+            case String it when it.startsWith("sometimes") -> Optional.of(AssertionType.SOMETIMES);
             default -> Optional.empty();
         };
     }

@@ -1,7 +1,7 @@
 package io.faultline.scenario.program;
 
-import io.faultline.scenario.service.Installation;
 import io.faultline.scenario.service.NativeServer;
+import io.faultline.scenario.service.ServerInstallation;
 import io.faultline.supervisor.NativeCommand;
 import io.faultline.supervisor.file.FileTemplate;
 
@@ -22,7 +22,8 @@ import java.util.function.Consumer;
 /// Creates and caches the initial data directory of a real server such as PostgreSQL. The server's
 /// own set-up tools run inside a simulation, so the directory is byte-identical regardless of when
 /// and by whom it is created.
-record DataTemplate(ServerRequest request, Installation installation, Consumer<String> progress) {
+record DataTemplate(
+        ServerRequest request, ServerInstallation installation, Consumer<String> progress) {
     private static final String HOST = "setup";
     private static final String ROOT = "root";
     private static final String HASH = "sha256";

@@ -4,7 +4,7 @@ import io.faultline.model.runtime.launch.JvmOptions;
 import io.faultline.model.runtime.launch.JvmOptions.Ignored;
 import io.faultline.model.runtime.launch.OptionVariable;
 import io.faultline.report.text.Printable;
-import io.faultline.scenario.format.Inputs;
+import io.faultline.scenario.format.DataFiles;
 import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Yaml;
 import io.faultline.scenario.format.Yaml.Mapping;
@@ -26,10 +26,10 @@ public final class JvmOptionSettings {
     private static final String KEY = "jvmOptions";
     private static final String ENVIRONMENT = "environment";
 
-    private final Inputs inputs;
+    private final DataFiles inputs;
     private final Set<Ignored> ignored = new LinkedHashSet<>();
 
-    JvmOptionSettings(Inputs inputs) {
+    JvmOptionSettings(DataFiles inputs) {
         this.inputs = inputs;
     }
 

@@ -1,7 +1,7 @@
 package io.faultline.scenario.program;
 
 import io.faultline.kernel.SimulationException;
-import io.faultline.model.program.OwnLoader;
+import io.faultline.model.program.ExtensionClassLoader;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -32,7 +32,7 @@ public final class OwnCode {
     private OwnCode() {}
 
     /// Looks for classes in further places.
-    private static final class Loader extends OwnLoader {
+    private static final class Loader extends ExtensionClassLoader {
         private final List<String> places;
 
         Loader(List<String> places) {

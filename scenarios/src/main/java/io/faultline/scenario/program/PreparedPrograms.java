@@ -1,6 +1,6 @@
 package io.faultline.scenario.program;
 
-import io.faultline.model.Changed;
+import io.faultline.model.RecordCopier;
 import io.faultline.report.verdict.Assertions;
 
 import java.util.Collections;
@@ -50,7 +50,7 @@ public record PreparedPrograms(Map<String, ProgramSettings> settings) {
                             Optional.empty(),
                             Optional.empty()));
         }
-        return Changed.in(
+        return RecordCopier.in(
                 code.compile(), "versions", Optional.of(versions).filter(it -> !it.isEmpty()));
     }
 

@@ -1,6 +1,6 @@
 package io.faultline.scenario.program;
 
-import io.faultline.model.Changed;
+import io.faultline.model.RecordCopier;
 
 import java.io.File;
 import java.io.IOException;
@@ -42,7 +42,10 @@ public record ProgramCode(
                 Optional.of(other),
                 settings.command().isPresent()
                         ? settings.in(other)
-                        : Changed.in(settings, "libraries", Optional.of(shared.libraries(settings)))
+                        : RecordCopier.in(
+                                        settings,
+                                        "libraries",
+                                        Optional.of(shared.libraries(settings)))
                                 .in(other),
                 main.isPresent() ? main.filter(ProgramCode::isSource) : source,
                 shared);
@@ -133,7 +136,7 @@ public record ProgramCode(
                 compiled.map(SourceFile.Compiled::classPath)
                         .or(() -> shared.specified(settings).map(it -> withClients(main, it)))
                         .orElseGet(SharedClassPath::ofCaller);
-        return Changed.in(
+        return RecordCopier.in(
                 settings,
                 "main",
                 Optional.of(main),

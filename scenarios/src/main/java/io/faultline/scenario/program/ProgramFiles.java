@@ -1,6 +1,6 @@
 package io.faultline.scenario.program;
 
-import io.faultline.model.Others;
+import io.faultline.model.RemainingKeys;
 import io.faultline.model.Setting;
 import io.faultline.model.Shorthand;
 import io.faultline.scenario.format.Literal;
@@ -15,7 +15,7 @@ import java.util.TreeMap;
 @Shorthand("folder")
 public record ProgramFiles(
         @Setting("a directory whose contents are copied; default: none") Optional<String> folder,
-        @Others @Setting("the contents of additional files, by file name")
+        @RemainingKeys @Setting("the contents of additional files, by file name")
                 Map<String, Literal> texts) {
 
     public ProgramFiles {

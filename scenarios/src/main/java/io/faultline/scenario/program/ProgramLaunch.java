@@ -1,7 +1,7 @@
 package io.faultline.scenario.program;
 
 import io.faultline.jdk.Launch.CommandResult;
-import io.faultline.model.Changed;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.runtime.Executable;
 import io.faultline.model.runtime.launch.AgentSpec;
 import io.faultline.model.runtime.launch.JarManifest;
@@ -121,7 +121,7 @@ public record ProgramLaunch(
         var arguments = options.arguments().stream().map(AS_SEEN::inOption).toList();
         var launch =
                 new LaunchSpec(
-                        Changed.in(options, "arguments", arguments),
+                        RecordCopier.in(options, "arguments", arguments),
                         agents,
                         commands(),
                         directories(classPath),

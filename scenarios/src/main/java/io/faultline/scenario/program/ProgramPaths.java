@@ -2,7 +2,7 @@ package io.faultline.scenario.program;
 
 import io.faultline.scenario.format.Bare;
 import io.faultline.scenario.format.Binder;
-import io.faultline.scenario.format.Inputs;
+import io.faultline.scenario.format.DataFiles;
 import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.Yaml;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /// projects, infers main classes, and derives the topology from the programs' hosts.
 ///
 /// @param inputs locates the scenario file and collects problems
-public record ProgramPaths(Inputs inputs) {
+public record ProgramPaths(DataFiles inputs) {
 
     private static final String PROGRAMS = "programs";
     private static final String TOPOLOGY = "topology";

@@ -1,6 +1,6 @@
 package io.faultline.scenario.program;
 
-import io.faultline.model.Changed;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Setting;
 import io.faultline.scenario.format.Literal;
 import io.faultline.scenario.service.ServerSettings;
@@ -271,10 +271,10 @@ public record ProgramSettings(
         var other = versions.orElseThrow().get(version);
         var code =
                 other.classPath().isPresent() || other.project().isPresent()
-                        ? Changed.in(
+                        ? RecordCopier.in(
                                 this, "classPath", other.classPath(), "project", other.project())
                         : this;
-        return Changed.in(
+        return RecordCopier.in(
                 code,
                 "main",
                 other.main().or(this::main),

@@ -1,7 +1,7 @@
 package io.faultline.scenario.program;
 
 import io.faultline.scenario.format.Binder;
-import io.faultline.scenario.format.Inputs;
+import io.faultline.scenario.format.DataFiles;
 import io.faultline.scenario.format.Names;
 import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Yaml;
@@ -24,10 +24,10 @@ final class ProjectSettings {
     private static final String DIRECTORY = "directory";
     private static final String MAIN = "main";
 
-    private final Inputs inputs;
+    private final DataFiles inputs;
     private final Map<Project, Optional<ProjectModule>> built = new HashMap<>(); // never iterated
 
-    ProjectSettings(Inputs inputs) {
+    ProjectSettings(DataFiles inputs) {
         this.inputs = inputs;
     }
 

@@ -1,6 +1,6 @@
 package io.faultline.scenario.program;
 
-import io.faultline.scenario.service.Installation;
+import io.faultline.scenario.service.ServerInstallation;
 import io.faultline.supervisor.file.FileTemplate;
 
 import java.util.Optional;
@@ -12,7 +12,7 @@ public sealed interface ServerChoice {
     ///
     /// @param sha256 the hash of the executable
     /// @param template the initial data directory
-    record Real(Installation installation, String sha256, FileTemplate template)
+    record Real(ServerInstallation installation, String sha256, FileTemplate template)
             implements ServerChoice {}
 
     /// Faultline's substitute.

@@ -1,8 +1,8 @@
 package io.faultline.scenario.program;
 
 import io.faultline.scenario.format.Literal;
-import io.faultline.scenario.service.Installation;
 import io.faultline.scenario.service.NativeServer;
+import io.faultline.scenario.service.ServerInstallation;
 import io.faultline.scenario.service.ServerSettings;
 import io.faultline.scenario.service.ServiceKind;
 
@@ -58,9 +58,9 @@ public final class ServerFinder {
     }
 
     /// @throws IllegalArgumentException if no matching server is installed or can be installed
-    Installation find(NativeServer.Origin origin, ServerSettings settings) {
+    ServerInstallation find(NativeServer.Origin origin, ServerSettings settings) {
         var version = settings.version().map(Literal::text);
-        Predicate<Installation> fits = it -> version.map(it::is).orElse(true);
+        Predicate<ServerInstallation> fits = it -> version.map(it::is).orElse(true);
         if (settings.path().isPresent()) {
             var found = at(origin, Path.of(settings.path().get()));
             if (!fits.test(found)) {
@@ -103,7 +103,7 @@ public final class ServerFinder {
                 .collect(Collectors.joining(", or "));
     }
 
-    private Installation at(NativeServer.Origin origin, Path path) {
+    private ServerInstallation at(NativeServer.Origin origin, Path path) {
         return (Files.isDirectory(path) ? in(origin, path).findFirst() : inspect(origin, path))
                 .orElseThrow(() ->
                         new IllegalArgumentException(
@@ -115,7 +115,7 @@ public final class ServerFinder {
     }
 
     /// The installed servers: those on the `PATH` first, then the others, newest version first.
-    private Stream<Installation> installed(NativeServer.Origin origin) {
+    private Stream<ServerInstallation> installed(NativeServer.Origin origin) {
         var path =
                 Stream.concat(
                                 environment.get("PATH").stream()
@@ -136,11 +136,11 @@ public final class ServerFinder {
                 among(origin, path), versioned.flatMap(home -> in(origin, home.toPath())));
     }
 
-    private Stream<Installation> in(NativeServer.Origin origin, Path home) {
+    private Stream<ServerInstallation> in(NativeServer.Origin origin, Path home) {
         return among(origin, List.of(home.resolve("bin"), home.resolve("sbin"), home));
     }
 
-    private Stream<Installation> among(NativeServer.Origin origin, List<Path> directories) {
+    private Stream<ServerInstallation> among(NativeServer.Origin origin, List<Path> directories) {
         return origin.products().stream()
                 .flatMap(product ->
                         directories.stream()
@@ -149,7 +149,7 @@ public final class ServerFinder {
     }
 
     /// Empty if the file does not run, or prints no version.
-    private Optional<Installation> inspect(NativeServer.Origin origin, Path file) {
+    private Optional<ServerInstallation> inspect(NativeServer.Origin origin, Path file) {
         if (!Files.isRegularFile(file) || !Files.isExecutable(file)) {
             return Optional.empty();
         }
@@ -178,7 +178,7 @@ public final class ServerFinder {
                     .results()
                     .findFirst()
                     .filter(_ -> process.onExit().join().exitValue() == 0)
-                    .map(it -> new Installation(executable, product, it.group()));
+                    .map(it -> new ServerInstallation(executable, product, it.group()));
         } catch (IOException _) {
             return Optional.empty();
         }

@@ -1,6 +1,6 @@
 package io.faultline.scenario.program;
 
-import io.faultline.scenario.format.Texts;
+import io.faultline.scenario.format.UnicodeText;
 import io.faultline.scenario.service.NativeServer;
 import io.faultline.scenario.service.ServerSettings;
 import io.faultline.scenario.service.ServiceKind;
@@ -51,7 +51,7 @@ record ServerRequest(
 
     private static String read(String file) {
         try {
-            return Texts.decode(Files.readAllBytes(Path.of(file)));
+            return UnicodeText.decode(Files.readAllBytes(Path.of(file)));
         } catch (CharacterCodingException e) {
             throw new IllegalArgumentException(
                     file + " is not valid UTF-8; save it in that encoding", e);

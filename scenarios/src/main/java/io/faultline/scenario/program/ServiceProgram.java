@@ -1,6 +1,6 @@
 package io.faultline.scenario.program;
 
-import io.faultline.model.Changed;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.runtime.NativeLaunch;
 import io.faultline.scenario.format.Literal;
 import io.faultline.scenario.service.NativeServer;
@@ -30,7 +30,7 @@ public final class ServiceProgram {
         settings.properties().forEach((key, value) -> overrides.put(key, value.text()));
         var launch = service.launch(host, hosts, overrides);
         var own =
-                Changed.in(
+                RecordCopier.in(
                         ProgramSettings.of(launch.main()),
                         "classPath",
                         Optional.of(ServiceClassPath.of(service)),
@@ -44,7 +44,7 @@ public final class ServiceProgram {
                         Optional.of(literals(launch.files()))
                                 .filter(texts -> !texts.isEmpty())
                                 .map(texts -> new ProgramFiles(Optional.empty(), texts)));
-        return Changed.in(
+        return RecordCopier.in(
                         settings,
                         "service",
                         Optional.empty(),
@@ -86,13 +86,13 @@ public final class ServiceProgram {
         return ServerChoice.of(settings)
                 .map(choice ->
                         choice instanceof ServerChoice.Real real
-                                ? Changed.in(
+                                ? RecordCopier.in(
                                         given,
                                         "path",
                                         Optional.of(real.installation().executable().toString()))
-                                : Changed.in(
+                                : RecordCopier.in(
                                         given, "substitute", ServerSettings.SubstituteUse.ALWAYS))
-                .map(chosen -> Changed.in(settings, "server", Optional.of(chosen)))
+                .map(chosen -> RecordCopier.in(settings, "server", Optional.of(chosen)))
                 .orElse(settings);
     }
 

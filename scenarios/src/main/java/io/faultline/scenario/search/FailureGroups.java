@@ -54,9 +54,9 @@ final class FailureGroups {
     /// @param seeds in ascending order
     /// @param first the findings of the lowest seed, and the number of runs
     /// @param line the log record that they have in common
-    record Group(List<Long> seeds, Summary.Group first, Optional<CommonLine> line) {}
+    record Group(List<Long> seeds, SearchSummary.Group first, Optional<CommonLine> line) {}
 
-    private record Failure(Summary.Group run, List<SuspectLine> suspects) {}
+    private record Failure(SearchSummary.Group run, List<SuspectLine> suspects) {}
 
     /// @param votes by template; the best suspect has 1
     /// @param templates of all its suspects, whether nominated or not
@@ -72,7 +72,7 @@ final class FailureGroups {
         } else {
             var suspects = run.log().filter(_ -> run.isViolation()).map(LogProfile::suspects);
             failures.computeIfAbsent(run.signature().text(), _ -> new ArrayList<>())
-                    .add(new Failure(Summary.Group.of(run), suspects.orElse(List.of())));
+                    .add(new Failure(SearchSummary.Group.of(run), suspects.orElse(List.of())));
         }
     }
 
@@ -231,7 +231,7 @@ final class FailureGroups {
                                         passing.runs()));
         return new Group(
                 runs.stream().map(it -> it.run.seed()).toList(),
-                runs.stream().map(Failure::run).reduce(Summary.Group::merge).orElseThrow(),
+                runs.stream().map(Failure::run).reduce(SearchSummary.Group::merge).orElseThrow(),
                 line);
     }
 }

@@ -37,7 +37,7 @@ public record GuidedResults(List<Step> growth, Map<Long, SequencedMap<String, St
 
         /// @param before the summary of the earlier runs
         /// @return whether the run has increased the coverage
-        boolean add(RunRecord run, Summary before) {
+        boolean add(RunRecord run, SearchSummary before) {
             boolean isReported =
                     !run.signature().isClean()
                             || !before.found().keySet().containsAll(run.found().keySet());

@@ -4,8 +4,8 @@ import io.faultline.scenario.Scenario;
 import io.faultline.scenario.campaign.Guidance;
 import io.faultline.scenario.campaign.RunRecord;
 import io.faultline.scenario.campaign.Seeds;
-import io.faultline.scenario.guidance.Guide;
 import io.faultline.scenario.guidance.GuidedPlan;
+import io.faultline.scenario.guidance.GuidedPlanner;
 
 import java.util.Collections;
 import java.util.Iterator;
@@ -17,7 +17,8 @@ import java.util.SequencedMap;
 /// feedback of earlier rounds, and may execute in parallel.
 ///
 /// The rounds depend only on the seeds, so the results do not depend on the number of jobs. Each
-/// block of seeds has its own [Guide], so machines can run whole blocks without communicating.
+/// block of seeds has its own [GuidedPlanner], so machines can run whole blocks without
+/// communicating.
 public final class GuidedRounds {
 
     /// The number of consecutive seeds that share a corpus.
@@ -31,7 +32,7 @@ public final class GuidedRounds {
     private final Scenario scenario;
     private final Iterator<Long> seeds;
     private final SequencedMap<Long, GuidedPlan> round = new LinkedHashMap<>();
-    private Guide guide;
+    private GuidedPlanner guide;
     private int planned = BLOCK;
 
     GuidedRounds(Scenario scenario, Seeds seeds) {
@@ -42,7 +43,7 @@ public final class GuidedRounds {
     /// The plans of the next round by seed; empty at the end of the search.
     SequencedMap<Long, GuidedPlan> next() {
         if (planned == BLOCK) {
-            guide = new Guide(scenario);
+            guide = new GuidedPlanner(scenario);
             planned = 0;
         }
         round.clear();

@@ -1,13 +1,13 @@
 package io.faultline.scenario.search;
 
 import io.faultline.report.WholeFile;
-import io.faultline.scenario.FileText;
+import io.faultline.scenario.ParsedScenario;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.ScenarioParser;
+import io.faultline.scenario.ScenarioPathRewriter;
 import io.faultline.scenario.ScenarioWriter;
 import io.faultline.scenario.Source;
-import io.faultline.scenario.Written;
 import io.faultline.scenario.format.YamlWriter;
 import io.faultline.scenario.program.InputCopies;
 import io.faultline.scenario.program.ProgramCode;
@@ -30,18 +30,18 @@ public final class GuidedScenarios {
 
     static final String NAME = "scenario.yaml";
 
-    private final Written searched;
+    private final ParsedScenario searched;
     private final Path directory;
     private InputCopies inputs;
 
     /// @param searched the scenario of the search
     /// @param directory the search's output directory
-    public GuidedScenarios(Written searched, Path directory) {
+    public GuidedScenarios(ParsedScenario searched, Path directory) {
         this.searched = searched;
         this.directory = directory;
     }
 
-    public Written searched() {
+    public ParsedScenario searched() {
         return searched;
     }
 
@@ -51,7 +51,7 @@ public final class GuidedScenarios {
 
     /// The file of a seed, relative to the directory of the search.
     public static String file(long seed) {
-        return Path.of(FirstTimelines.page(seed))
+        return Path.of(FirstFailureReports.page(seed))
                 .resolveSibling(NAME)
                 .toString()
                 .replace('\\', '/');
@@ -71,7 +71,9 @@ public final class GuidedScenarios {
         var settings = report.guided().get().settings();
         for (var seeds : report.failingSeeds().values()) {
             for (long seed : seeds) {
-                write(Optional.of(settings.get(seed)), FirstTimelines.directory(directory, seed));
+                write(
+                        Optional.of(settings.get(seed)),
+                        FirstFailureReports.directory(directory, seed));
             }
         }
     }
@@ -91,7 +93,7 @@ public final class GuidedScenarios {
     /// Everything that the programs name by path, except the installations of servers.
     private static SortedSet<Path> paths(Scenario scenario) {
         var paths = new TreeSet<Path>();
-        for (var classPath : FileText.paths(ScenarioWriter.write(scenario))) {
+        for (var classPath : ScenarioPathRewriter.paths(ScenarioWriter.write(scenario))) {
             Stream.of(classPath.split(File.pathSeparator))
                     .map(it -> Path.of(it.endsWith("*") ? it.substring(0, it.length() - 1) : it))
                     .filter(it -> it.isAbsolute() && Files.exists(it))
@@ -112,17 +114,22 @@ public final class GuidedScenarios {
 
     /// Keeps the user's text and its parameters, so that `--set` can try a fix. If that text means
     /// something else in the new directory, the resolved scenario is written instead.
-    private void write(Written run, Path place) throws IOException {
+    private void write(ParsedScenario run, Path place) throws IOException {
         var file = place.resolve(NAME);
         var omitted =
                 inputs.omitted().stream()
                         .map(it -> YamlWriter.comment("Too large to copy to inputs/: " + it))
                         .collect(Collectors.joining());
-        var text = FileText.outOf(run.folder().orElse(Path.of("")), YamlWriter.write(run.tree()));
-        WholeFile.write(file, omitted + FileText.into(place, text));
+        var text =
+                ScenarioPathRewriter.outOf(
+                        run.folder().orElse(Path.of("")), YamlWriter.write(run.tree()));
+        WholeFile.write(file, omitted + ScenarioPathRewriter.into(place, text));
         if (!means(file, run.scenario())) {
             WholeFile.write(
-                    file, omitted + FileText.into(place, ScenarioWriter.write(run.scenario())));
+                    file,
+                    omitted
+                            + ScenarioPathRewriter.into(
+                                    place, ScenarioWriter.write(run.scenario())));
         }
     }
 

@@ -5,7 +5,7 @@ import io.faultline.report.program.PassingRuns;
 import io.faultline.scenario.Alteration;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioWriter;
-import io.faultline.scenario.campaign.Baseline;
+import io.faultline.scenario.campaign.BaselineFailure;
 import io.faultline.scenario.campaign.Campaign.Ending;
 import io.faultline.scenario.campaign.Planner;
 import io.faultline.scenario.campaign.RunRecord;
@@ -28,7 +28,8 @@ import java.util.stream.StreamSupport;
 
 /// The [Planner] behind `faultline search`: runs one scenario with many seeds to find failures.
 /// Emits one task per seed (in rounds, if the search is coverage-guided), accumulates the results
-/// in a [Summary], and stops early after enough failures or enough seeds without a new finding.
+/// in a [SearchSummary], and stops early after enough failures or enough seeds without a new
+/// finding.
 public final class Search implements Planner {
 
     /// The number of runs whose measurements are merged at once.
@@ -37,11 +38,11 @@ public final class Search implements Planner {
     private final Plan plan;
     private final String text;
     private boolean isPlanned;
-    private Summary summary = Summary.EMPTY;
-    private final List<Summary> unmerged = new ArrayList<>();
-    private final List<News> news = new ArrayList<>();
+    private SearchSummary summary = SearchSummary.EMPTY;
+    private final List<SearchSummary> unmerged = new ArrayList<>();
+    private final List<SearchDiscovery> news = new ArrayList<>();
     private final Map<String, List<Long>> seeds = new HashMap<>();
-    private final Optional<Baseline> baseline;
+    private final Optional<BaselineFailure> baseline;
     private final Optional<GuidedRounds> rounds;
     private final GuidedResults.Collector guided = new GuidedResults.Collector();
     private final FailureGroups causes = new FailureGroups();
@@ -108,7 +109,7 @@ public final class Search implements Planner {
     }
 
     /// @param baseline the failure of a run without faults, if any
-    public Search(Plan plan, Optional<Baseline> baseline) {
+    public Search(Plan plan, Optional<BaselineFailure> baseline) {
         this.plan = plan;
         this.baseline = baseline;
         this.text = ScenarioWriter.write(plan.scenario());
@@ -123,7 +124,7 @@ public final class Search implements Planner {
     }
 
     /// The summary of all runs counted so far.
-    public synchronized Summary summary() {
+    public synchronized SearchSummary summary() {
         mergeMeasurements();
         return summary;
     }
@@ -142,7 +143,7 @@ public final class Search implements Planner {
     }
 
     /// The new findings, in the order in which runs are counted.
-    public synchronized List<News> news() {
+    public synchronized List<SearchDiscovery> news() {
         return List.copyOf(news);
     }
 
@@ -172,7 +173,7 @@ public final class Search implements Planner {
         return causes.groups();
     }
 
-    Optional<Baseline> baseline() {
+    Optional<BaselineFailure> baseline() {
         return baseline;
     }
 
@@ -226,7 +227,7 @@ public final class Search implements Planner {
     @Override
     public synchronized Optional<Ending> learn(Supplier<RunRecord> run) {
         var record = run.get();
-        var brought = News.of(record, summary);
+        var brought = SearchDiscovery.of(record, summary);
         rounds.ifPresent(it -> it.learn(record));
         if (plan.scenario().programs().isPresent()) {
             causes.add(record);
@@ -240,7 +241,7 @@ public final class Search implements Planner {
             seeds.computeIfAbsent(record.signature().text(), _ -> new ArrayList<>())
                     .add(record.seed());
         }
-        var one = Summary.of(record);
+        var one = SearchSummary.of(record);
         summary = summary.merge(one.withoutMeasurements());
         unmerged.add(one);
         if (unmerged.size() == BATCH) {

@@ -5,7 +5,7 @@ import io.faultline.report.CampaignHtml.Banner;
 import io.faultline.report.chart.CoverageCurve;
 import io.faultline.report.html.Html;
 import io.faultline.report.text.Quantity;
-import io.faultline.scenario.campaign.Baseline;
+import io.faultline.scenario.campaign.BaselineFailure;
 import io.faultline.scenario.campaign.Campaign;
 import io.faultline.scenario.campaign.Coverage;
 import io.faultline.scenario.campaign.RunRecord;
@@ -64,7 +64,7 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
         groups(html);
         assertions(html);
         found(html);
-        new SpreadTables(report.summary()).write(html);
+        new DistributionTables(report.summary()).write(html);
         report.guided()
                 .ifPresentOrElse(
                         it -> features(it, html),
@@ -226,15 +226,15 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
                         + " them.</p></div>\n");
     }
 
-    private static void baseline(Baseline baseline, Html html) {
+    private static void baseline(BaselineFailure baseline, Html html) {
         html.raw("<div class=\"card\"><h3>Fails without faults</h3>\n<p>");
         html.text(Quantity.inMilliseconds(baseline.finding()));
         html.raw("</p>\n<p>To reproduce it, run ");
-        html.element("code", Baseline.FILE);
+        html.element("code", BaselineFailure.FILE);
         html.raw(" in this directory.</p></div>\n");
     }
 
-    private void group(Map.Entry<String, Summary.Group> entry, Html html) {
+    private void group(Map.Entry<String, SearchSummary.Group> entry, Html html) {
         var group = entry.getValue();
         boolean isOpen = group.exitCode() == 2;
         html.raw("<div class=\"card\"><h3><span class=\"badge ");
@@ -274,7 +274,7 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
             }
             html.raw("</ul></details>\n");
         }
-        var page = FirstTimelines.page(group.seed());
+        var page = FirstFailureReports.page(group.seed());
         if (folder.filter(it -> Files.exists(it.resolve(page))).isPresent()) {
             html.raw("<p><a href=\"" + page + "\">Timeline of seed " + group.seed() + "</a></p>\n");
         }
@@ -433,7 +433,7 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
     }
 
     /// The new findings within the given number of runs.
-    private List<News> news(long runs) {
+    private List<SearchDiscovery> news(long runs) {
         return report.news().stream().takeWhile(one -> one.runs() <= runs).toList();
     }
 

@@ -7,19 +7,19 @@ import io.faultline.report.invariant.Invariant;
 import io.faultline.report.json.JsonObject;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.text.ShellWords;
-import io.faultline.report.verdict.Harm;
 import io.faultline.report.verdict.Occurrence;
+import io.faultline.report.verdict.Severity;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.Swarm;
-import io.faultline.scenario.campaign.Baseline;
+import io.faultline.scenario.campaign.BaselineFailure;
 import io.faultline.scenario.campaign.Campaign;
 import io.faultline.scenario.campaign.Confidence;
 import io.faultline.scenario.campaign.Guidance;
 import io.faultline.scenario.campaign.LatencyLog;
-import io.faultline.scenario.campaign.MadeBy;
 import io.faultline.scenario.campaign.RunRecord;
 import io.faultline.scenario.campaign.Seeds;
 import io.faultline.scenario.campaign.Signature;
+import io.faultline.scenario.campaign.VersionStamp;
 import io.faultline.scenario.shrink.ShrinkReport;
 
 import java.nio.file.Path;
@@ -52,13 +52,13 @@ import java.util.stream.Stream;
 /// @param causes the likely cause according to the logs, by group name, for some groups
 public record SearchReport(
         Search.Plan plan,
-        Summary summary,
-        List<News> news,
+        SearchSummary summary,
+        List<SearchDiscovery> news,
         Campaign.Ending ending,
         String version,
         SortedMap<String, ShrinkReport> shrunk,
         SortedMap<String, Seeds> failingSeeds,
-        Optional<Baseline> baseline,
+        Optional<BaselineFailure> baseline,
         Optional<GuidedResults> guided,
         SortedMap<String, Cause> causes) {
 
@@ -93,10 +93,11 @@ public record SearchReport(
 
     /// A report without shrunk scenarios.
     public SearchReport(Search search, Campaign.Ending ending, String version) {
-        this(search, ending, version, Grouping.of(search));
+        this(search, ending, version, GroupedSummary.of(search));
     }
 
-    private SearchReport(Search search, Campaign.Ending ending, String version, Grouping grouping) {
+    private SearchReport(
+            Search search, Campaign.Ending ending, String version, GroupedSummary grouping) {
         this(
                 search.plan(),
                 grouping.summary(),
@@ -125,7 +126,7 @@ public record SearchReport(
     }
 
     private boolean isViolatedWithoutFaults() {
-        return baseline.filter(Baseline::isViolation).isPresent();
+        return baseline.filter(BaselineFailure::isViolation).isPresent();
     }
 
     /// Whether a seed has failed, or a run without faults has violated a check.
@@ -190,10 +191,10 @@ public record SearchReport(
     }
 
     /// The failure groups, ordered by severity and then by size.
-    List<Map.Entry<String, Summary.Group>> groups() {
+    List<Map.Entry<String, SearchSummary.Group>> groups() {
         return summary.groups().entrySet().stream()
                 .sorted(
-                        Comparator.<Map.Entry<String, Summary.Group>>comparingInt(
+                        Comparator.<Map.Entry<String, SearchSummary.Group>>comparingInt(
                                         group -> RunRecord.gravity(group.getValue().exitCode()))
                                 .thenComparing(group -> -group.getValue().count())
                                 .thenComparing(Map.Entry::getKey))
@@ -201,10 +202,10 @@ public record SearchReport(
     }
 
     /// The findings that did not fail a run, ordered by severity for users and then by frequency.
-    List<Map.Entry<String, Summary.Seen>> found() {
+    List<Map.Entry<String, SearchSummary.Seen>> found() {
         return summary.found().entrySet().stream()
                 .sorted(
-                        Comparator.<Map.Entry<String, Summary.Seen>, Harm>comparing(
+                        Comparator.<Map.Entry<String, SearchSummary.Seen>, Severity>comparing(
                                         seen -> harmOf(seen.getKey()))
                                 .thenComparing(seen -> -seen.getValue().count())
                                 .thenComparing(Map.Entry::getKey))
@@ -292,11 +293,13 @@ public record SearchReport(
         return guided.map(it -> json.with("guided", it.json())).orElse(json).text();
     }
 
-    private static JsonObject json(Baseline baseline) {
-        return new JsonObject().with("finding", baseline.finding()).with("scenario", Baseline.FILE);
+    private static JsonObject json(BaselineFailure baseline) {
+        return new JsonObject()
+                .with("finding", baseline.finding())
+                .with("scenario", BaselineFailure.FILE);
     }
 
-    private JsonObject json(String name, Summary.Group group) {
+    private JsonObject json(String name, SearchSummary.Group group) {
         var smallest = Optional.ofNullable(shrunk.get(name));
         var cause = Optional.ofNullable(causes.get(name));
         var json =
@@ -316,7 +319,7 @@ public record SearchReport(
         return guided.isEmpty() ? json : json.with("scenario", GuidedScenarios.file(group.seed()));
     }
 
-    private JsonObject json(String name, Summary.Seen seen) {
+    private JsonObject json(String name, SearchSummary.Seen seen) {
         return new JsonObject()
                 .with("name", name)
                 .with("count", seen.count())
@@ -370,7 +373,7 @@ public record SearchReport(
             lines.add(
                     (it.isViolation() ? "violated" : "inconclusive")
                             + " without faults, in "
-                            + Baseline.FILE);
+                            + BaselineFailure.FILE);
             lines.add(seedLine(it.scenario().seed(), brokenOff(it.finding(), true)));
         });
         for (var entry : groups()) {
@@ -441,7 +444,7 @@ public record SearchReport(
     private boolean wereFailuresRerun() {
         return plan.scenario().programs().isPresent()
                 && !firstFailures().isEmpty()
-                && MadeBy.read(version).versions().size() == 1;
+                && VersionStamp.read(version).versions().size() == 1;
     }
 
     /// One line about the fault kinds that never overlapped some recovery phases.
@@ -549,7 +552,7 @@ public record SearchReport(
     }
 
     /// The severity for users of a finding, given the name of its diagnosis or guarantee.
-    private static Harm harmOf(String name) {
+    private static Severity harmOf(String name) {
         return Diagnosis.named(name)
                 .map(kind -> kind.harm(name.replaceFirst("^[^{]*\\{?([^}]*)}?$", "$1")))
                 .or(() ->
@@ -557,6 +560,6 @@ public record SearchReport(
                                 .filter(promise -> promise.key().equals(name))
                                 .flatMap(promise -> promise.harm().stream())
                                 .findFirst())
-                .orElse(Harm.RISK);
+                .orElse(Severity.RISK);
     }
 }

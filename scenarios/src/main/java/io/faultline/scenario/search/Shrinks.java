@@ -1,6 +1,6 @@
 package io.faultline.scenario.search;
 
-import io.faultline.model.Changed;
+import io.faultline.model.RecordCopier;
 import io.faultline.scenario.campaign.LocalEngine;
 import io.faultline.scenario.shrink.Shrink;
 import io.faultline.scenario.shrink.ShrinkReport;
@@ -39,7 +39,7 @@ public record Shrinks(LocalEngine engine, Duration budget) {
         var all = new TreeMap<String, ShrinkReport>();
         shrunk.forEach((signature, one) ->
                 result(one).ifPresent(s -> all.put(signature, new ShrinkReport(s))));
-        return Changed.in(report, "shrunk", all);
+        return RecordCopier.in(report, "shrunk", all);
     }
 
     private Optional<Shrink.Shrunk> shrink(

@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
 ///
 /// Programs start together with their services, so at the first start the port is open at once, as
 /// with socket activation, and connections wait until the server is first idle. Each connection
-/// then passes through a [Login], and may be tapped to record its transactions.
+/// then passes through a [LoginInterceptor], and may be tapped to record its transactions.
 final class ClientGate implements SocketFilter {
     private static final int SOL_SOCKET = 1;
     private static final int SO_REUSEADDR = 2;
@@ -23,7 +23,7 @@ final class ClientGate implements SocketFilter {
 
     private final Sockets network;
     private final int port;
-    private final Supplier<Login> logins;
+    private final Supplier<LoginInterceptor> logins;
     private final UnaryOperator<TcpCalls> tap;
     private final Provisioner provisioner;
 
@@ -37,7 +37,7 @@ final class ClientGate implements SocketFilter {
             Sockets network,
             int port,
             boolean isFirstStart,
-            Supplier<Login> logins,
+            Supplier<LoginInterceptor> logins,
             UnaryOperator<TcpCalls> tap,
             Consumer<Runnable> later) {
         this.network = network;

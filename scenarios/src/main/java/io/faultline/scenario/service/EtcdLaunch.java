@@ -21,7 +21,7 @@ final class EtcdLaunch extends NativeServer {
     }
 
     @Override
-    Map<String, String> defaults(Installation installation, String host, List<String> hosts) {
+    Map<String, String> defaults(ServerInstallation installation, String host, List<String> hosts) {
         return ordered(
                 "name",
                 host,
@@ -52,7 +52,7 @@ final class EtcdLaunch extends NativeServer {
     }
 
     @Override
-    List<String> command(Installation installation, Map<String, String> settings) {
+    List<String> command(ServerInstallation installation, Map<String, String> settings) {
         return withOptions(installation, settings);
     }
 }

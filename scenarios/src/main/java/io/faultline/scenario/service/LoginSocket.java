@@ -8,10 +8,10 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /// Wraps the server's end of a client connection to a real database server. Passes the first
-/// messages through a [Login], and withholds them from the server until the [Provisioner] has
-/// created the requested user or database.
+/// messages through a [LoginInterceptor], and withholds them from the server until the
+/// [Provisioner] has created the requested user or database.
 final class LoginSocket extends ForwardingSocket {
-    private final Login login;
+    private final LoginInterceptor login;
     private final Provisioner provisioner;
     private byte[] unseen = {};
     private ByteBuffer released = ByteBuffer.allocate(0);
@@ -20,7 +20,7 @@ final class LoginSocket extends ForwardingSocket {
     private boolean isRefused;
     private boolean isClosed;
 
-    LoginSocket(TcpCalls socket, Login login, Provisioner provisioner) {
+    LoginSocket(TcpCalls socket, LoginInterceptor login, Provisioner provisioner) {
         super(socket);
         this.login = login;
         this.provisioner = provisioner;
@@ -67,7 +67,7 @@ final class LoginSocket extends ForwardingSocket {
         }
     }
 
-    private void take(Login.Step step) {
+    private void take(LoginInterceptor.Step step) {
         unseen = Arrays.copyOfRange(unseen, step.consumed(), unseen.length);
         released =
                 ByteBuffer.allocate(released.remaining() + step.forwarded().length)

@@ -20,7 +20,7 @@ final class MariaDbLaunch extends NativeServer {
     }
 
     @Override
-    Map<String, String> defaults(Installation installation, String host, List<String> hosts) {
+    Map<String, String> defaults(ServerInstallation installation, String host, List<String> hosts) {
         return ordered(
                 "datadir",
                 DATA,
@@ -43,7 +43,7 @@ final class MariaDbLaunch extends NativeServer {
     }
 
     @Override
-    List<String> command(Installation installation, Map<String, String> settings) {
+    List<String> command(ServerInstallation installation, Map<String, String> settings) {
         return withOptions(
                 installation, settings, "--no-defaults", "--basedir=" + installation.home());
     }
@@ -51,7 +51,7 @@ final class MariaDbLaunch extends NativeServer {
     /// Reimplements `mariadb-install-db`, because that script needs tools from other packages.
     @Override
     Optional<String> setup(
-            Installation installation, Map<String, String> settings, boolean hasInitScript) {
+            ServerInstallation installation, Map<String, String> settings, boolean hasInitScript) {
         var bootstrap =
                 ShellWords.joined(command(installation, settings))
                         + " --bootstrap --log-warnings=0";
@@ -73,7 +73,7 @@ final class MariaDbLaunch extends NativeServer {
     }
 
     @Override
-    Login login(Map<String, String> settings) {
+    LoginInterceptor login(Map<String, String> settings) {
         return new MariaDbLogin();
     }
 }

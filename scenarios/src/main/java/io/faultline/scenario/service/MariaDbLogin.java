@@ -9,7 +9,7 @@ import java.util.Optional;
 /// Parses a MariaDB client's handshake response and has the requested database created before the
 /// login proceeds. The packets are specified in "Client/Server Protocol" in MariaDB's
 /// documentation.
-final class MariaDbLogin implements Login {
+final class MariaDbLogin implements LoginInterceptor {
     private static final int HEADER = 4;
 
     /// The capabilities, packet size, character set and reserved bytes before the user's name.

@@ -19,7 +19,7 @@ final class MongoDbLaunch extends NativeServer {
     }
 
     @Override
-    Map<String, String> defaults(Installation installation, String host, List<String> hosts) {
+    Map<String, String> defaults(ServerInstallation installation, String host, List<String> hosts) {
         return ordered(
                 "dbpath",
                 DATA,
@@ -39,7 +39,7 @@ final class MongoDbLaunch extends NativeServer {
 
     /// An option without a value is `true` or `false`.
     @Override
-    List<String> command(Installation installation, Map<String, String> settings) {
+    List<String> command(ServerInstallation installation, Map<String, String> settings) {
         var words = new ArrayList<>(List.of(installation.executable().toString()));
         settings.forEach((name, value) -> {
             if (name.contains(".")) {

@@ -74,23 +74,23 @@ public abstract class NativeServer {
     ///
     /// @param hosts all hosts of the service
     abstract Map<String, String> defaults(
-            Installation installation, String host, List<String> hosts);
+            ServerInstallation installation, String host, List<String> hosts);
 
-    abstract List<String> command(Installation installation, Map<String, String> settings);
+    abstract List<String> command(ServerInstallation installation, Map<String, String> settings);
 
     /// A shell script that fills the data directory, if the server needs one.
     Optional<String> setup(
-            Installation installation, Map<String, String> settings, boolean hasInitScript) {
+            ServerInstallation installation, Map<String, String> settings, boolean hasInitScript) {
         return Optional.empty();
     }
 
     /// A shell script that repairs what a crash may have left, as an operator or init script would.
-    Optional<String> repair(Installation installation, Map<String, String> settings) {
+    Optional<String> repair(ServerInstallation installation, Map<String, String> settings) {
         return Optional.empty();
     }
 
     /// A shell script that makes a host a member of its cluster. It runs before every start.
-    Optional<String> join(Installation installation, Member member) {
+    Optional<String> join(ServerInstallation installation, Member member) {
         return Optional.empty();
     }
 
@@ -122,8 +122,8 @@ public abstract class NativeServer {
     }
 
     /// Creates the interceptor that lets a new connection log in with any user and database.
-    Login login(Map<String, String> settings) {
-        return Login.UNCHANGED;
+    LoginInterceptor login(Map<String, String> settings) {
+        return LoginInterceptor.UNCHANGED;
     }
 
     /// Wraps a client connection to record its transactions, if Faultline can parse the protocol.
@@ -133,7 +133,7 @@ public abstract class NativeServer {
 
     /// The default settings with the user's on top.
     public final Map<String, String> settings(
-            Installation installation,
+            ServerInstallation installation,
             String host,
             List<String> hosts,
             Map<String, String> overrides) {
@@ -144,14 +144,14 @@ public abstract class NativeServer {
 
     /// The command that fills the data directory, if the server needs one.
     public final Optional<NativeCommand> setupCommand(
-            Installation installation, Map<String, String> settings, boolean hasInitScript) {
+            ServerInstallation installation, Map<String, String> settings, boolean hasInitScript) {
         return setup(installation, settings, hasInitScript)
                 .map(script -> shell(installation, "set -e\n" + script, Map.of()));
     }
 
     /// @param port on which clients connect
     public final NativeLaunch launch(
-            Installation installation,
+            ServerInstallation installation,
             int port,
             Member member,
             Map<String, String> settings,
@@ -189,7 +189,7 @@ public abstract class NativeServer {
     /// A command that runs some shell scripts and then execs the server.
     private static NativeCommand after(
             Stream<String> scripts,
-            Installation installation,
+            ServerInstallation installation,
             List<String> words,
             Map<String, String> environment) {
         return scripts.reduce((one, other) -> one + "\n" + other)
@@ -203,7 +203,7 @@ public abstract class NativeServer {
     }
 
     private static NativeCommand shell(
-            Installation installation, String script, Map<String, String> environment) {
+            ServerInstallation installation, String script, Map<String, String> environment) {
         return new NativeCommand(
                 List.of("/bin/sh", "-c", script), environment, List.of(installation.home()));
     }
@@ -219,7 +219,7 @@ public abstract class NativeServer {
 
     /// The executable, leading options, and each setting as `--name=value`.
     static List<String> withOptions(
-            Installation installation, Map<String, String> settings, String... leading) {
+            ServerInstallation installation, Map<String, String> settings, String... leading) {
         var words = new ArrayList<>(List.of(installation.executable().toString()));
         words.addAll(List.of(leading));
         settings.forEach((name, value) -> words.add("--" + name + "=" + value));

@@ -33,7 +33,7 @@ final class PostgresLaunch extends NativeServer {
     }
 
     @Override
-    Map<String, String> defaults(Installation installation, String host, List<String> hosts) {
+    Map<String, String> defaults(ServerInstallation installation, String host, List<String> hosts) {
         var settings =
                 ordered(
                         "listen_addresses",
@@ -60,7 +60,7 @@ final class PostgresLaunch extends NativeServer {
     /// All hosts have the same initial data, so a standby needs no base backup. A promotion deletes
     /// the signal file permanently.
     @Override
-    Optional<String> join(Installation installation, Member member) {
+    Optional<String> join(ServerInstallation installation, Member member) {
         return Optional.of(
                         "cd %s; test -e standby.created || { : > standby.signal; sync; : > standby.created; sync; }"
                                 .formatted(DATA))
@@ -73,14 +73,14 @@ final class PostgresLaunch extends NativeServer {
     }
 
     @Override
-    List<String> command(Installation installation, Map<String, String> settings) {
+    List<String> command(ServerInstallation installation, Map<String, String> settings) {
         return withOptions(installation, settings, "-D", DATA);
     }
 
     /// The user's script runs in `template1`, so that every database has its result.
     @Override
     Optional<String> setup(
-            Installation installation, Map<String, String> settings, boolean hasInitScript) {
+            ServerInstallation installation, Map<String, String> settings, boolean hasInitScript) {
         var copy = installation.major() >= STRATEGY ? " STRATEGY FILE_COPY" : "";
         var steps = new ArrayList<String>();
         if (hasInitScript) {
@@ -120,7 +120,7 @@ final class PostgresLaunch extends NativeServer {
 
     /// The server refuses to start if a power failure has left its lock file empty.
     @Override
-    Optional<String> repair(Installation installation, Map<String, String> settings) {
+    Optional<String> repair(ServerInstallation installation, Map<String, String> settings) {
         return Optional.of("rm -f " + DATA + "/postmaster.pid");
     }
 
@@ -131,7 +131,7 @@ final class PostgresLaunch extends NativeServer {
     }
 
     @Override
-    Login login(Map<String, String> settings) {
+    LoginInterceptor login(Map<String, String> settings) {
         return new PostgresLogin();
     }
 

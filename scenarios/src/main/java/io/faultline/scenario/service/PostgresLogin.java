@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /// Parses a PostgreSQL client's startup message and has the requested role and database created
 /// before the login proceeds. The messages are specified in the chapter "Frontend/Backend Protocol"
 /// of PostgreSQL's manual.
-final class PostgresLogin implements Login {
+final class PostgresLogin implements LoginInterceptor {
     /// Copies of `template1` in the data directory. Renaming one is much faster than a new copy.
     static final List<String> SPARES =
             List.of("faultline_spare_1", "faultline_spare_2", "faultline_spare_3");

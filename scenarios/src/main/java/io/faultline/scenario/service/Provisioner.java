@@ -14,14 +14,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// Creates the users and databases that a [Login] asks for on a real database server. Runs one
-/// administrator session at a time over the simulated host's loopback interface, and remembers
-/// successful sessions until the server restarts.
+/// Creates the users and databases that a [LoginInterceptor] asks for on a real database server.
+/// Runs one administrator session at a time over the simulated host's loopback interface, and
+/// remembers successful sessions until the server restarts.
 final class Provisioner {
     private final Sockets network;
     private final int port;
     private final Consumer<Runnable> later;
-    private final Set<Login.Provision> made = new HashSet<>();
+    private final Set<LoginInterceptor.Provision> made = new HashSet<>();
     private final Deque<Order> orders = new ArrayDeque<>();
     private final ByteArrayOutputStream response = new ByteArrayOutputStream();
 
@@ -30,7 +30,8 @@ final class Provisioner {
 
     private ByteBuffer request;
 
-    private record Order(Login.Provision provision, Consumer<Optional<byte[]>> finished) {}
+    private record Order(
+            LoginInterceptor.Provision provision, Consumer<Optional<byte[]>> finished) {}
 
     Provisioner(Sockets network, int port, Consumer<Runnable> later) {
         this.network = network;
@@ -38,7 +39,7 @@ final class Provisioner {
         this.later = later;
     }
 
-    boolean hasMade(Login.Provision provision) {
+    boolean hasMade(LoginInterceptor.Provision provision) {
         return made.contains(provision);
     }
 
@@ -48,7 +49,7 @@ final class Provisioner {
     }
 
     /// @param finished receives the refusal, if there is one, in a later event
-    void make(Login.Provision provision, Consumer<Optional<byte[]>> finished) {
+    void make(LoginInterceptor.Provision provision, Consumer<Optional<byte[]>> finished) {
         orders.add(new Order(provision, finished));
         if (session == null) {
             connect();

@@ -31,7 +31,7 @@ final class RedisLaunch extends NativeServer {
     }
 
     @Override
-    Map<String, String> defaults(Installation installation, String host, List<String> hosts) {
+    Map<String, String> defaults(ServerInstallation installation, String host, List<String> hosts) {
         var settings = ordered("dir", DATA, "bind", ALL_ADDRESSES, "protected-mode", "no");
         if (hosts.size() > 1) {
             var primary = hosts.getFirst() + " " + ServiceKind.REDIS.port();
@@ -46,7 +46,7 @@ final class RedisLaunch extends NativeServer {
 
     /// Both programs rewrite their configuration files after a failover, so these are on the disk.
     @Override
-    Optional<String> join(Installation installation, Member member) {
+    Optional<String> join(ServerInstallation installation, Member member) {
         return Optional.of(
                 """
                 for file in redis.conf sentinel.conf; do
@@ -67,7 +67,7 @@ final class RedisLaunch extends NativeServer {
     }
 
     @Override
-    List<String> command(Installation installation, Map<String, String> settings) {
+    List<String> command(ServerInstallation installation, Map<String, String> settings) {
         return List.of(
                 installation.executable().toString(),
                 settings.containsKey(MONITOR) ? DATA + "/redis.conf" : CONFIGURATION);
@@ -98,7 +98,7 @@ final class RedisLaunch extends NativeServer {
     /// A power failure can leave zeros in the unsynced tail of the append-only file, on which the
     /// server refuses to start and names this tool.
     @Override
-    Optional<String> repair(Installation installation, Map<String, String> settings) {
+    Optional<String> repair(ServerInstallation installation, Map<String, String> settings) {
         var tool =
                 installation.tool(
                         installation
@@ -113,9 +113,9 @@ final class RedisLaunch extends NativeServer {
     }
 
     @Override
-    Login login(Map<String, String> settings) {
+    LoginInterceptor login(Map<String, String> settings) {
         return Stream.of("requirepass", "user", "aclfile").anyMatch(settings::containsKey)
-                ? Login.UNCHANGED
+                ? LoginInterceptor.UNCHANGED
                 : new RedisLogin();
     }
 }

@@ -10,7 +10,7 @@ import java.util.Set;
 /// Rewrites the credentials in a Redis client's `AUTH` and `HELLO` commands to the default user,
 /// who needs no password, so that any login succeeds. Commands are arrays of bulk strings, as in
 /// the RESP specification.
-final class RedisLogin implements Login {
+final class RedisLogin implements LoginInterceptor {
     /// The commands that clients send before they authenticate.
     private static final Set<String> HANDSHAKE =
             Set.of("AUTH", "HELLO", "CLIENT", "PING", "SELECT", "COMMAND");

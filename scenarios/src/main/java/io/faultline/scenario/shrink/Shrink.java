@@ -11,7 +11,7 @@ import io.faultline.scenario.campaign.Draft;
 import io.faultline.scenario.campaign.Draft.Path;
 import io.faultline.scenario.campaign.LocalEngine;
 import io.faultline.scenario.campaign.Signature;
-import io.faultline.scenario.execution.Runner;
+import io.faultline.scenario.execution.SimulationRunner;
 import io.faultline.scenario.format.Durations;
 import io.faultline.scenario.format.Yaml;
 
@@ -74,7 +74,7 @@ public final class Shrink {
 
     private static final Set<String> KEPT = Set.of("apiVersion", "name", "about");
 
-    private final Reduction reduced;
+    private final ShrinkState reduced;
     private final boolean hasPrograms;
 
     /// What came of it.
@@ -95,7 +95,7 @@ public final class Shrink {
             int runs,
             boolean complete) {}
 
-    private Shrink(Reduction reduced) {
+    private Shrink(ShrinkState reduced) {
         this.reduced = reduced;
         this.hasPrograms = reduced.scenario().programs().isPresent();
     }
@@ -114,7 +114,7 @@ public final class Shrink {
     /// @return nothing if the scenario is clean, or not even its own run could be made
     public static Optional<Shrunk> of(
             Scenario scenario, LocalEngine engine, int jobs, BooleanSupplier over) {
-        return Reduction.run(scenario, engine)
+        return ShrinkState.run(scenario, engine)
                 .flatMap(run -> of(scenario, run, engine, jobs, List.of(), over));
     }
 
@@ -131,11 +131,11 @@ public final class Shrink {
             BooleanSupplier over) {
         var scenario = written.drawn();
         var places = left.stream().map(Path::parse).toList();
-        var reduced = new Reduction(scenario, run, engine, jobs, places, over);
+        var reduced = new ShrinkState(scenario, run, engine, jobs, places, over);
         if (reduced.signature().isClean()) {
             return Optional.empty();
         }
-        Runner.of(scenario).expectSeries();
+        SimulationRunner.of(scenario).expectSeries();
         new Shrink(reduced).shrink();
         return Optional.of(
                 new Shrunk(

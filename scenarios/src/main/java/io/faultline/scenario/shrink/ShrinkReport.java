@@ -3,8 +3,8 @@ package io.faultline.scenario.shrink;
 import io.faultline.report.WholeFile;
 import io.faultline.report.json.JsonObject;
 import io.faultline.report.text.Quantity;
-import io.faultline.scenario.FileText;
 import io.faultline.scenario.Scenario;
+import io.faultline.scenario.ScenarioPathRewriter;
 import io.faultline.scenario.ScenarioWriter;
 import io.faultline.scenario.campaign.Draft;
 
@@ -47,7 +47,7 @@ public record ShrinkReport(Shrink.Shrunk shrunk) {
                         shrunk.signature(),
                         shrunk.original().name(),
                         shrunk.original().seed(),
-                        FileText.into(folder, shrunk.yaml()));
+                        ScenarioPathRewriter.into(folder, shrunk.yaml()));
     }
 
     /// Writes the scenario file, the test, and the comparison as a text and as a page.
@@ -130,7 +130,7 @@ public record ShrinkReport(Shrink.Shrunk shrunk) {
                 }
                 """;
         var indented =
-                FileText.into(Path.of(""), shrunk.yaml())
+                ScenarioPathRewriter.into(Path.of(""), shrunk.yaml())
                         .lines()
                         .map(line -> "            " + escaped(line) + "\n")
                         .reduce("", String::concat);

@@ -122,7 +122,7 @@ public record BuildManifest(List<Entry> files) {
     }
 
     private static boolean hasResults(Path directory) {
-        return Stream.of(CampaignFolder.Kind.values())
+        return Stream.of(CampaignDirectory.Kind.values())
                 .anyMatch(kind -> Files.exists(directory.resolve(kind.plan())));
     }
 

@@ -1,6 +1,6 @@
 package io.faultline.scenario.store;
 
-import io.faultline.model.Changed;
+import io.faultline.model.RecordCopier;
 import io.faultline.report.program.PassingRuns;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
@@ -8,7 +8,7 @@ import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.campaign.Guidance;
 import io.faultline.scenario.campaign.LocalEngine;
 import io.faultline.scenario.campaign.RunRecord;
-import io.faultline.scenario.search.FirstTimelines;
+import io.faultline.scenario.search.FirstFailureReports;
 import io.faultline.scenario.search.GuidedScenarios;
 import io.faultline.scenario.search.SearchReport;
 import io.faultline.scenario.worker.LostJvmException;
@@ -44,7 +44,7 @@ public record FailureResults(GuidedScenarios scenarios, String version) {
             long seed, Optional<? extends Map<String, String>> settings, Run run, Path directory)
             throws IOException {
         var replay = settings.isPresent() ? REPLAY : run.result().replay();
-        var result = Changed.in(run.result(), "version", version, "replay", replay);
+        var result = RecordCopier.in(run.result(), "version", version, "replay", replay);
         var scenario = scenario(seed, settings);
         RunResults.write(scenario, new Run(result, run.remains()), directory);
         Files.delete(directory.resolve("repro.txt")); // It names the working directory.
@@ -65,8 +65,8 @@ public record FailureResults(GuidedScenarios scenarios, String version) {
             throws IOException {
         for (var first : report.firstFailures().entrySet()) {
             long seed = first.getValue();
-            var directory = FirstTimelines.directory(scenarios.directory(), seed);
-            if (!FirstTimelines.seeds(report).contains(seed)
+            var directory = FirstFailureReports.directory(scenarios.directory(), seed);
+            if (!FirstFailureReports.seeds(report).contains(seed)
                     || passing.runs() == 0 && Files.exists(directory.resolve(Recorded.RESULT))) {
                 continue;
             }

@@ -6,10 +6,10 @@ import io.faultline.scenario.Source;
 import io.faultline.scenario.campaign.DamagedResults;
 import io.faultline.scenario.campaign.Fields;
 import io.faultline.scenario.campaign.Guidance;
-import io.faultline.scenario.campaign.MadeBy;
 import io.faultline.scenario.campaign.RunLog;
 import io.faultline.scenario.campaign.RunRecord;
 import io.faultline.scenario.campaign.Seeds;
+import io.faultline.scenario.campaign.VersionStamp;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -35,7 +35,7 @@ public record Recorded(
         Optional<String> fingerprint,
         Optional<Answer> answer,
         Seeds known,
-        MadeBy madeBy,
+        VersionStamp madeBy,
         Map<String, String> settings) {
 
     static final String RESULT = "result.json";
@@ -50,7 +50,7 @@ public record Recorded(
     /// @throws DamagedResults if what was recorded cannot be read
     public static Optional<Recorded> find(Path path, Optional<Long> seed) {
         var folder = path.endsWith(RESULT) ? path.resolveSibling("") : path;
-        var scenario = folder.resolve(CampaignFolder.Kind.SEARCH.plan());
+        var scenario = folder.resolve(CampaignDirectory.Kind.SEARCH.plan());
         if (!Files.exists(scenario)) {
             return Optional.empty();
         }
@@ -59,7 +59,7 @@ public record Recorded(
             if (Files.exists(result)) {
                 return Optional.of(ofResult(scenario, result, seed));
             }
-            var runs = folder.resolve(CampaignFolder.RUNS);
+            var runs = folder.resolve(CampaignDirectory.RUNS);
             if (!Files.exists(runs)) {
                 return Optional.empty();
             }
@@ -86,7 +86,7 @@ public record Recorded(
                             run.map(RunRecord::fingerprint),
                             run.map(RunRecord::answer),
                             known,
-                            new CampaignFolder(folder, CampaignFolder.Kind.SEARCH).madeBy(),
+                            new CampaignDirectory(folder, CampaignDirectory.Kind.SEARCH).madeBy(),
                             settings));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -106,7 +106,7 @@ public record Recorded(
                     Optional.of(fields.text("fingerprint")).filter(_ -> isMeant),
                     Optional.of(answer).filter(_ -> isMeant),
                     Seeds.of(List.of(recorded)),
-                    MadeBy.read(fields.text("version")),
+                    VersionStamp.read(fields.text("version")),
                     Map.of());
         } catch (IllegalArgumentException | CharacterCodingException e) {
             throw new DamagedResults(result, "not a valid run result");

@@ -2,9 +2,9 @@ package io.faultline.scenario.store;
 
 import io.faultline.report.Report;
 import io.faultline.report.WholeFile;
-import io.faultline.scenario.FileText;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
+import io.faultline.scenario.ScenarioPathRewriter;
 import io.faultline.scenario.ScenarioWriter;
 import io.faultline.scenario.log.HostLogs;
 
@@ -31,8 +31,9 @@ public final class RunResults {
                         () -> HostLogs.write(result.trace(), run.remains().diskLosses(), directory),
                         () ->
                                 WholeFile.write(
-                                        directory.resolve(CampaignFolder.Kind.SEARCH.plan()),
-                                        FileText.into(directory, ScenarioWriter.write(scenario)))));
+                                        directory.resolve(CampaignDirectory.Kind.SEARCH.plan()),
+                                        ScenarioPathRewriter.into(
+                                                directory, ScenarioWriter.write(scenario)))));
         if (run.failure().isPresent()) {
             var trace = new StringWriter();
             run.failure().get().printStackTrace(new PrintWriter(trace));

@@ -4,14 +4,14 @@ import io.faultline.model.Kind;
 import io.faultline.report.impact.Impact;
 import io.faultline.report.metric.Statistic;
 import io.faultline.report.verdict.Answer;
-import io.faultline.scenario.FileText;
 import io.faultline.scenario.ScenarioException;
+import io.faultline.scenario.ScenarioPathRewriter;
 import io.faultline.scenario.campaign.DamagedResults;
 import io.faultline.scenario.campaign.Fields;
-import io.faultline.scenario.campaign.MadeBy;
-import io.faultline.scenario.campaign.PlanText;
+import io.faultline.scenario.campaign.PlanNormalizer;
 import io.faultline.scenario.campaign.RunRecord;
 import io.faultline.scenario.campaign.Seeds;
+import io.faultline.scenario.campaign.VersionStamp;
 import io.faultline.scenario.sweep.SweepCells;
 import io.faultline.scenario.sweep.SweepTables;
 
@@ -68,7 +68,7 @@ public final class StoredRuns {
     private final SequencedMap<String, Integer> names = new LinkedHashMap<>();
     private final List<Cell> cells = new ArrayList<>();
     private String name = "";
-    private MadeBy madeBy = new MadeBy(List.of());
+    private VersionStamp madeBy = new VersionStamp(List.of());
 
     /// The command that produced the runs.
     public enum Made {
@@ -105,7 +105,7 @@ public final class StoredRuns {
         public SequencedMap<String, String> settings() {
             return scenario.isEmpty()
                     ? new LinkedHashMap<>()
-                    : PlanText.settings(PlanText.inFull(scenario));
+                    : PlanNormalizer.settings(PlanNormalizer.inFull(scenario));
         }
     }
 
@@ -179,8 +179,8 @@ public final class StoredRuns {
         if (Files.exists(path.resolve(Recorded.RESULT))) {
             return ofResult(path, path.resolve(Recorded.RESULT), wanted);
         }
-        if (Files.exists(path.resolve(CampaignFolder.RUNS))) {
-            return ofLog(path, path.resolve(CampaignFolder.RUNS), statistics, wanted);
+        if (Files.exists(path.resolve(CampaignDirectory.RUNS))) {
+            return ofLog(path, path.resolve(CampaignDirectory.RUNS), statistics, wanted);
         }
         if (Files.exists(path.resolve(SWEEP))) {
             return ofSweep(path, path.resolve(SWEEP), wanted);
@@ -194,8 +194,13 @@ public final class StoredRuns {
             Path file, LinkedHashSet<Statistic> statistics, Predicate<String> wanted)
             throws IOException {
         var folder = file.toAbsolutePath().getParent();
-        var log = folder.resolve(CampaignFolder.RUNS);
-        var ours = List.of(SUMMARY, SWEEP, CampaignFolder.RUNS, CampaignFolder.Kind.SWEEP.plan());
+        var log = folder.resolve(CampaignDirectory.RUNS);
+        var ours =
+                List.of(
+                        SUMMARY,
+                        SWEEP,
+                        CampaignDirectory.RUNS,
+                        CampaignDirectory.Kind.SWEEP.plan());
         if (ours.contains(file.getFileName().toString()) && Files.exists(log)) {
             return ofLog(file, log, statistics, wanted);
         }
@@ -209,7 +214,8 @@ public final class StoredRuns {
         if (fields.values().containsKey("groups")) {
             throw ScenarioException.missing(
                     file.toString(),
-                    "contains only a summary; the individual runs are in " + CampaignFolder.RUNS);
+                    "contains only a summary; the individual runs are in "
+                            + CampaignDirectory.RUNS);
         }
         return ofResult(file, file, wanted);
     }
@@ -229,7 +235,7 @@ public final class StoredRuns {
         var fields = fields(file);
         try {
             runs.name = fields.text("scenario");
-            runs.madeBy = MadeBy.read(fields.text("version"));
+            runs.madeBy = VersionStamp.read(fields.text("version"));
             var answer = answer(fields.text("verdict"));
             var findings = new LinkedHashMap<String, String>();
             var guilty = new ArrayList<String>();
@@ -259,7 +265,7 @@ public final class StoredRuns {
                             runs.numbers(numbers),
                             Optional.ofNullable((Fields) fields.values().get("impact"))
                                     .map(it -> it.as(Impact.class)));
-            var scenario = file.resolveSibling(CampaignFolder.Kind.SEARCH.plan());
+            var scenario = file.resolveSibling(CampaignDirectory.Kind.SEARCH.plan());
             boolean isOurs = file.getFileName().toString().equals(Recorded.RESULT);
             var text = isOurs && Files.exists(scenario) ? text(scenario) : "";
             runs.cells.add(new Cell(0, new LinkedHashMap<>(), text, List.of(row)));
@@ -283,13 +289,13 @@ public final class StoredRuns {
     private static StoredRuns ofLog(
             Path path, Path log, LinkedHashSet<Statistic> statistics, Predicate<String> wanted)
             throws IOException {
-        var plan = log.resolveSibling(CampaignFolder.Kind.SWEEP.plan());
-        boolean isOurs = log.getFileName().toString().equals(CampaignFolder.RUNS);
+        var plan = log.resolveSibling(CampaignDirectory.Kind.SWEEP.plan());
+        boolean isOurs = log.getFileName().toString().equals(CampaignDirectory.RUNS);
         boolean isSweep = isOurs && Files.exists(plan);
         var runs = new StoredRuns(path, isSweep ? Made.SWEEP : Made.SEARCH, wanted);
         var rows = runs.rows(log, statistics);
         if (isSweep) {
-            runs.madeBy = MadeBy.in(text(plan));
+            runs.madeBy = VersionStamp.in(text(plan));
             for (var line : text(plan).lines().toList()) {
                 runs.addCell(plan, line, rows);
             }
@@ -299,10 +305,10 @@ public final class StoredRuns {
             throw new DamagedResults(
                     log, "it contains the runs of a sweep, but the sweep's plan is missing");
         }
-        var scenario = log.resolveSibling(CampaignFolder.Kind.SEARCH.plan());
+        var scenario = log.resolveSibling(CampaignDirectory.Kind.SEARCH.plan());
         var text = isOurs && Files.exists(scenario) ? text(scenario) : "";
         runs.name = nameIn(text);
-        runs.madeBy = MadeBy.in(text);
+        runs.madeBy = VersionStamp.in(text);
         runs.cells.add(
                 new Cell(
                         0,
@@ -378,7 +384,7 @@ public final class StoredRuns {
         var fields = fields(file);
         try {
             runs.name = fields.text("scenario");
-            runs.madeBy = MadeBy.read(fields.text("version"));
+            runs.madeBy = VersionStamp.read(fields.text("version"));
             for (var item : fields.list("cells")) {
                 var cell = (Fields) item;
                 if (!cell.values().containsKey("skipped")) {
@@ -420,7 +426,7 @@ public final class StoredRuns {
 
     private static String text(Path file) throws IOException {
         var text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
-        return FileText.outOf(file.resolveSibling(""), text);
+        return ScenarioPathRewriter.outOf(file.resolveSibling(""), text);
     }
 
     private static String nameIn(String scenario) {
@@ -436,7 +442,7 @@ public final class StoredRuns {
     }
 
     /// The versions of Faultline that executed the runs, if known.
-    public MadeBy madeBy() {
+    public VersionStamp madeBy() {
         return madeBy;
     }
 

@@ -4,7 +4,7 @@ import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.ScenarioWriter;
 import io.faultline.scenario.Source;
-import io.faultline.scenario.campaign.PlanText;
+import io.faultline.scenario.campaign.PlanNormalizer;
 import io.faultline.scenario.format.Durations;
 
 import java.math.BigDecimal;
@@ -199,7 +199,7 @@ public record Axis(String path, List<String> values, Optional<Range> range) {
     /// Like [#around], but only for durations, and returns an empty list instead of throwing.
     static List<Axis> times(Scenario scenario, Source written, String path) {
         var settings = settings(scenario);
-        var references = PlanText.settings(written.text());
+        var references = PlanNormalizer.settings(written.text());
         var current = ScenarioParser.FORMER_KEYS.current(path);
         return settings.sequencedKeySet().stream()
                 .filter(name -> name.equals(current) || name.startsWith(current + "."))
@@ -233,7 +233,7 @@ public record Axis(String path, List<String> values, Optional<Range> range) {
     static SequencedMap<String, String> settings(Scenario scenario) {
         var settings = new LinkedHashMap<String, String>();
         scenario.params().forEach((name, value) -> settings.put(name, value.text()));
-        PlanText.settings(ScenarioWriter.write(scenario)).forEach(settings::putIfAbsent);
+        PlanNormalizer.settings(ScenarioWriter.write(scenario)).forEach(settings::putIfAbsent);
         return settings;
     }
 

@@ -55,12 +55,13 @@ public final class SweepCells {
 
     /// @param plan what was run
     /// @param log its runs
-    SweepCells(Sweep.Plan plan, RunLog log) {
+    SweepCells(ParameterSweep.Plan plan, RunLog log) {
         this.all = plan.cells().stream().map(cell -> found(plan, cell, log)).toList();
     }
 
     /// The records of a cell, in the order of their seeds.
-    static Stream<RunRecord> records(Sweep.Plan plan, Sweep.Cell cell, RunLog log) {
+    static Stream<RunRecord> records(
+            ParameterSweep.Plan plan, ParameterSweep.Cell cell, RunLog log) {
         return StreamSupport.stream(plan.seeds(cell).spliterator(), false)
                 .flatMap(seed -> log.find(cell.number(), seed).stream());
     }
@@ -112,7 +113,8 @@ public final class SweepCells {
     /// How the runs of a cell went.
     ///
     /// @param pooled what the metrics found in all of them together, by name
-    public record Found(Sweep.Cell cell, List<Row> rows, SequencedMap<String, Measurement> pooled) {
+    public record Found(
+            ParameterSweep.Cell cell, List<Row> rows, SequencedMap<String, Measurement> pooled) {
 
         long count(Answer answer) {
             return rows.stream().filter(run -> run.answer() == answer).count();
@@ -156,7 +158,7 @@ public final class SweepCells {
         }
     }
 
-    private Found found(Sweep.Plan plan, Sweep.Cell cell, RunLog log) {
+    private Found found(ParameterSweep.Plan plan, ParameterSweep.Cell cell, RunLog log) {
         var rows = new ArrayList<Row>();
         var parts = new LinkedHashMap<String, List<Measurement>>();
         records(plan, cell, log)

@@ -3,8 +3,8 @@ package io.faultline.scenario.sweep;
 import io.faultline.model.Kind;
 import io.faultline.report.CampaignHtml;
 import io.faultline.report.CampaignHtml.Banner;
-import io.faultline.report.chart.Response;
-import io.faultline.report.chart.Scale;
+import io.faultline.report.chart.SweepChart;
+import io.faultline.report.chart.ValueUnit;
 import io.faultline.report.html.Html;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
@@ -29,9 +29,9 @@ import java.util.stream.Collectors;
 /// @param howFar a description of the progress, if the sweep is still running
 public record SweepPage(
         SweepReport report,
-        Sweep.Plan plan,
+        ParameterSweep.Plan plan,
         SweepCells cells,
-        List<Contrast> contrasts,
+        List<MetricDifference> contrasts,
         Optional<String> howFar) {
 
     public static final String NAME = "sweep.html";
@@ -47,12 +47,12 @@ public record SweepPage(
     /// @param alike the names of other statistics with identical values
     /// @param means by cell index; empty where a cell has no value
     private record Shown(
-            String name, List<String> alike, Scale scale, List<Optional<Point>> means) {
+            String name, List<String> alike, ValueUnit scale, List<Optional<Point>> means) {
 
         /// @param low the lower confidence bound; the mean itself if there is no interval
         record Point(double mean, double low, double high) {}
 
-        static Shown of(Contrast contrast) {
+        static Shown of(MetricDifference contrast) {
             return new Shown(
                     contrast.name(),
                     contrast.alike(),
@@ -81,7 +81,7 @@ public record SweepPage(
                                                             interval.high())))
                             .toList();
             return shares.stream().flatMap(Optional::stream).map(Point::mean).distinct().count() > 1
-                    ? Optional.of(new Shown("violation rate", List.of(), Scale.SHARE, shares))
+                    ? Optional.of(new Shown("violation rate", List.of(), ValueUnit.SHARE, shares))
                     : Optional.empty();
         }
 
@@ -119,7 +119,7 @@ public record SweepPage(
         new LatencyTables(
                         cells.runnable(),
                         contrasts.stream()
-                                .map(Contrast::metric)
+                                .map(MetricDifference::metric)
                                 .distinct()
                                 .limit(MOST_COLUMNS)
                                 .toList())
@@ -178,7 +178,7 @@ public record SweepPage(
                         Quantity.count(all, "cell"),
                         contrasts.stream()
                                 .limit(3)
-                                .map(Contrast::metric)
+                                .map(MetricDifference::metric)
                                 .collect(Collectors.joining(", ")));
     }
 
@@ -249,7 +249,7 @@ public record SweepPage(
     }
 
     private void line(Shown shown, Html html) {
-        var points = new ArrayList<Response.Point>();
+        var points = new ArrayList<SweepChart.Point>();
         var runnable = cells.runnable();
         for (int i = 0; i < runnable.size(); i++) {
             var label = runnable.get(i).cell().values().firstEntry().getValue();
@@ -257,14 +257,14 @@ public record SweepPage(
                     .get(i)
                     .ifPresent(point ->
                             points.add(
-                                    new Response.Point(
+                                    new SweepChart.Point(
                                             label, point.mean(), point.low(), point.high())));
         }
         html.raw("<figure class=\"card\"><figcaption>");
         title(shown, html);
         html.raw("</figcaption>");
         var title = shown.name() + " by " + paths().getFirst();
-        html.raw(new Response(title, shown.scale(), points).svg());
+        html.raw(new SweepChart(title, shown.scale(), points).svg());
         html.raw("<details><summary>Values</summary><table class=\"numbers\"><tbody>\n");
         for (var point : points) {
             html.raw("<tr>");
@@ -285,7 +285,7 @@ public record SweepPage(
         }
     }
 
-    private static String interval(Scale scale, double low, double high) {
+    private static String interval(ValueUnit scale, double low, double high) {
         return scale.text(low).equals(scale.text(high))
                 ? ""
                 : scale.text(low) + " to " + scale.text(high);

@@ -7,11 +7,11 @@ import io.faultline.report.metric.Measurement;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
 import io.faultline.scenario.campaign.Campaign;
-import io.faultline.scenario.campaign.Columns;
 import io.faultline.scenario.campaign.Confidence;
 import io.faultline.scenario.campaign.LatencyLog;
 import io.faultline.scenario.campaign.RunLog;
 import io.faultline.scenario.campaign.RunRecord;
+import io.faultline.scenario.campaign.TextColumns;
 import io.faultline.scenario.sweep.SweepCells.Found;
 import io.faultline.scenario.sweep.SweepCells.Number;
 import io.faultline.scenario.sweep.SweepCells.Row;
@@ -36,22 +36,22 @@ public final class SweepReport {
     /// A line has no room for more settings.
     private static final int MOST_VARIED = 6;
 
-    private final Sweep.Plan plan;
+    private final ParameterSweep.Plan plan;
     private final RunLog log;
     private final String version;
     private final SweepCells cells;
-    private final List<Contrast> contrasts;
-    private final Influences influences;
+    private final List<MetricDifference> contrasts;
+    private final SensitivityTable influences;
 
     /// @param plan the cells and seeds
     /// @param log the recorded runs
     /// @param version the Faultline version
-    public SweepReport(Sweep.Plan plan, RunLog log, String version) {
+    public SweepReport(ParameterSweep.Plan plan, RunLog log, String version) {
         this.plan = plan;
         this.log = log;
         this.version = version;
         this.cells = new SweepCells(plan, log);
-        this.contrasts = Contrast.of(cells);
+        this.contrasts = MetricDifference.of(cells);
         this.influences = influences(contrasts, cells);
     }
 
@@ -215,7 +215,7 @@ public final class SweepReport {
             table.add(row);
         }
         if (cells.all().getFirst().cell().values().size() <= MOST_VARIED) {
-            lines.addAll(Columns.aligned(table));
+            lines.addAll(TextColumns.aligned(table));
         } else {
             lines.add(Quantity.count(cells.all().size(), "cell") + ": see cells.csv");
         }
@@ -236,20 +236,20 @@ public final class SweepReport {
     }
 
     /// The sensitivity analysis of each metric that differs.
-    private static Influences influences(List<Contrast> contrasts, SweepCells cells) {
+    private static SensitivityTable influences(List<MetricDifference> contrasts, SweepCells cells) {
         var values = cells.runnable().stream().map(found -> found.cell().values()).toList();
-        var numbers = new LinkedHashMap<String, Influence>();
+        var numbers = new LinkedHashMap<String, Sensitivity>();
         for (var contrast : contrasts) {
             double[] means =
                     contrast.cells().stream()
                             .mapToDouble(it -> it.map(Number::mean).orElse(Double.NaN))
                             .toArray();
-            Influence.of(values, means).ifPresent(it -> numbers.put(contrast.name(), it));
+            Sensitivity.of(values, means).ifPresent(it -> numbers.put(contrast.name(), it));
         }
-        return new Influences(numbers);
+        return new SensitivityTable(numbers);
     }
 
-    Influences influences() {
+    SensitivityTable influences() {
         return influences;
     }
 

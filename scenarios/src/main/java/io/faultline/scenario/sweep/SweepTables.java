@@ -11,7 +11,7 @@ import io.faultline.report.metric.Samples;
 import io.faultline.report.metric.Statistic;
 import io.faultline.report.verdict.Answer;
 import io.faultline.scenario.campaign.RunLog;
-import io.faultline.scenario.format.Formulas;
+import io.faultline.scenario.format.CsvFormulaEscaping;
 import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.Yaml;
 import io.faultline.scenario.format.Yaml.Scalar;
@@ -34,7 +34,7 @@ import java.util.OptionalDouble;
 /// @param plan what was run
 /// @param log its runs
 /// @param cells what they have found
-public record SweepTables(Sweep.Plan plan, RunLog log, SweepCells cells) {
+public record SweepTables(ParameterSweep.Plan plan, RunLog log, SweepCells cells) {
 
     /// `runs.csv`.
     public void writeRuns(OutputStream out) throws IOException {
@@ -179,7 +179,7 @@ public record SweepTables(Sweep.Plan plan, RunLog log, SweepCells cells) {
     }
 
     private static void line(CsvWriter csv, List<String> fields) {
-        csv.writeRecord(fields.stream().map(Formulas::guarded).toList());
+        csv.writeRecord(fields.stream().map(CsvFormulaEscaping::guarded).toList());
     }
 
     private static String number(OptionalDouble value) {

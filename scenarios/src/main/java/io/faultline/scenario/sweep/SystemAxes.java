@@ -1,8 +1,8 @@
 package io.faultline.scenario.sweep;
 
+import io.faultline.scenario.ParsedScenario;
 import io.faultline.scenario.Source;
-import io.faultline.scenario.Written;
-import io.faultline.scenario.preset.Amount;
+import io.faultline.scenario.preset.ParameterValue;
 import io.faultline.scenario.preset.PresetOverrides;
 import io.faultline.scenario.preset.SystemSettings;
 
@@ -20,10 +20,10 @@ public final class SystemAxes {
 
     private static final String DETECTOR = "protocol.detector";
 
-    private final Written written;
+    private final ParsedScenario written;
     private final Optional<SystemSettings> system;
 
-    public SystemAxes(Written written) {
+    public SystemAxes(ParsedScenario written) {
         this.written = written;
         this.system = written.system();
     }
@@ -66,7 +66,8 @@ public final class SystemAxes {
                 Stream.of(0.5, 1.0, 2.0)
                         .map(factor -> factor * today.value())
                         .map(value ->
-                                new Amount(isCount ? Math.ceil(value) : value, today.isTime()))
+                                new ParameterValue(
+                                        isCount ? Math.ceil(value) : value, today.isTime()))
                         .map(value -> system.get().text(name, value))
                         .distinct()
                         .toList();

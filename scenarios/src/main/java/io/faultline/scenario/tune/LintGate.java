@@ -1,7 +1,7 @@
 package io.faultline.scenario.tune;
 
 import io.faultline.scenario.lint.Contradiction;
-import io.faultline.scenario.sweep.Sweep.Cell;
+import io.faultline.scenario.sweep.ParameterSweep.Cell;
 
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.faultline.scenario.tune;
 
-import io.faultline.model.Changed;
+import io.faultline.model.RecordCopier;
 import io.faultline.report.metric.Part;
 import io.faultline.report.metric.ProgramMetrics;
 import io.faultline.scenario.Condition;
@@ -11,8 +11,8 @@ import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.ScenarioWriter;
 import io.faultline.scenario.Source;
 import io.faultline.scenario.check.MetricScope;
-import io.faultline.scenario.compare.Figure;
-import io.faultline.scenario.sweep.Sweep;
+import io.faultline.scenario.compare.ComparedMetric;
+import io.faultline.scenario.sweep.ParameterSweep;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,7 +29,8 @@ public final class MeasuredCells {
     ///
     /// @param current the scenario before any setting is varied
     /// @throws IllegalArgumentException if the scenario does not have one of the metrics or tags
-    public static Sweep.Plan of(Sweep.Plan plan, Scenario current, List<Figure> figures) {
+    public static ParameterSweep.Plan of(
+            ParameterSweep.Plan plan, Scenario current, List<ComparedMetric> figures) {
         var parts = figures.stream().map(figure -> Part.parse(figure.metric())).toList();
         for (var part : parts) {
             var mismatch = MetricScope.mismatch(part.metric(), Judge.frame(current).ofPrograms());
@@ -47,10 +48,10 @@ public final class MeasuredCells {
             return plan;
         }
         var cells = plan.cells().stream().map(cell -> measuring(missing, cell)).toList();
-        return Changed.in(plan, "cells", cells);
+        return RecordCopier.in(plan, "cells", cells);
     }
 
-    private static Sweep.Cell measuring(List<Part> parts, Sweep.Cell cell) {
+    private static ParameterSweep.Cell measuring(List<Part> parts, ParameterSweep.Cell cell) {
         if (cell.isSkipped()) {
             return cell;
         }
@@ -60,13 +61,13 @@ public final class MeasuredCells {
             var always = Condition.of(part.metric().isLatency() ? "count>=0" : ">=0");
             thresholds.putIfAbsent(part.name(), List.of(always));
         }
-        var text = ScenarioWriter.write(Changed.in(scenario, "thresholds", thresholds));
+        var text = ScenarioWriter.write(RecordCopier.in(scenario, "thresholds", thresholds));
         try {
             parse(text);
         } catch (ScenarioException e) {
             throw new IllegalArgumentException(e.problems().getFirst().message(), e);
         }
-        return Changed.in(cell, "scenario", text);
+        return RecordCopier.in(cell, "scenario", text);
     }
 
     private static Scenario parse(String text) {

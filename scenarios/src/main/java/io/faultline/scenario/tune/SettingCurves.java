@@ -3,14 +3,14 @@ package io.faultline.scenario.tune;
 import io.faultline.report.CampaignHtml;
 import io.faultline.report.chart.SettingCurve;
 import io.faultline.report.html.Html;
-import io.faultline.scenario.compare.Figure;
+import io.faultline.scenario.compare.ComparedMetric;
 
 import java.util.ArrayList;
 import java.util.List;
 
 /// Renders the charts in `tune.html` that plot each goal and cost metric against the varied
 /// setting. Used when a single setting of real programs is tuned.
-record SettingCurves(TuningReport report, Tuning tuning) {
+record SettingCurves(TuningReport report, Tuner tuning) {
 
     /// Whether a single setting of programs was measured at several values.
     boolean areDrawn() {
@@ -27,7 +27,7 @@ record SettingCurves(TuningReport report, Tuning tuning) {
         html.raw("</div>\n");
     }
 
-    private void curve(Figure figure, String setting, Html html) {
+    private void curve(ComparedMetric figure, String setting, Html html) {
         var points = new ArrayList<SettingCurve.Point>();
         for (var trial : report.byValue()) {
             var label = trial.cell().values().get(setting);
@@ -38,7 +38,7 @@ record SettingCurves(TuningReport report, Tuning tuning) {
         if (points.isEmpty()) {
             return;
         }
-        List<Goal> goals =
+        List<TuningGoal> goals =
                 tuning.plan().goals().stream().filter(it -> it.figure().equals(figure)).toList();
         var bound = goals.stream().mapToDouble(goal -> goal.threshold().bound()).findFirst();
         var title = figure.name() + " by " + setting;

@@ -2,13 +2,13 @@ package io.faultline.scenario.tune;
 
 import io.faultline.report.CampaignHtml;
 import io.faultline.report.CampaignHtml.Banner;
-import io.faultline.report.chart.Distributions;
-import io.faultline.report.chart.Tradeoff;
-import io.faultline.report.chart.Tradeoff.Point;
-import io.faultline.report.chart.Tradeoff.Side;
+import io.faultline.report.chart.CdfChart;
+import io.faultline.report.chart.ParetoChart;
+import io.faultline.report.chart.ParetoChart.Point;
+import io.faultline.report.chart.ParetoChart.Side;
 import io.faultline.report.html.Html;
 import io.faultline.report.text.Quantity;
-import io.faultline.scenario.compare.Figure;
+import io.faultline.scenario.compare.ComparedMetric;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -25,7 +25,10 @@ import java.util.stream.Collectors;
 /// @param proof the comparison of the best and the current settings; empty if there was none
 /// @param howFar a description of the progress, if tuning is still running
 record TuningPage(
-        TuningReport report, Tuning tuning, Optional<Proof> proof, Optional<String> howFar) {
+        TuningReport report,
+        Tuner tuning,
+        Optional<HoldoutValidation> proof,
+        Optional<String> howFar) {
 
     static final String NAME = "tune.html";
 
@@ -35,11 +38,11 @@ record TuningPage(
         return CampaignHtml.page("tune: " + plan().cells().name(), howFar, this::fill);
     }
 
-    private Tuning.Plan plan() {
+    private Tuner.Plan plan() {
         return tuning.plan();
     }
 
-    private Choice choice() {
+    private ParetoSelection choice() {
         return tuning.choice();
     }
 
@@ -101,17 +104,17 @@ record TuningPage(
 
     private void settings(Html html) {
         CampaignHtml.section("Best and current settings", html);
-        var rows = new ArrayList<Trial>();
+        var rows = new ArrayList<TuningCandidate>();
         rows.add(tuning.today());
         choice().chosen().filter(best -> best != tuning.today()).ifPresent(rows::add);
         html.raw("<div class=\"card\">");
         table(report.listsAll() ? report.byValue() : rows, html);
         report.disqualified().forEach(sentence -> html.element("p", sentence));
-        CampaignHtml.meanings(report.judged().stream().map(Figure::name).toList(), html);
+        CampaignHtml.meanings(report.judged().stream().map(ComparedMetric::name).toList(), html);
         html.raw("</div>\n");
     }
 
-    private void table(List<Trial> rows, Html html) {
+    private void table(List<TuningCandidate> rows, Html html) {
         html.raw("<div class=\"scroll\" tabindex=\"0\"><table class=\"matrix\"><thead><tr>");
         html.raw("<td class=\"gap\"></td>");
         tuning.today().cell().values().sequencedKeySet().forEach(path -> head(path, html));
@@ -146,7 +149,7 @@ record TuningPage(
         html.raw("</td>");
     }
 
-    private void proof(Proof proof, Html html) {
+    private void proof(HoldoutValidation proof, Html html) {
         CampaignHtml.section("Significance", html);
         html.write(
                 "<p class=\"look\">%s</p>",
@@ -166,13 +169,13 @@ record TuningPage(
         }
         html.raw("</tbody></table></div></div>\n");
         report.judged().stream()
-                .filter(figure -> figure.unit() == Figure.Unit.TIME)
+                .filter(figure -> figure.unit() == ComparedMetric.Unit.TIME)
                 .forEach(figure -> histogram(proof, figure, html));
     }
 
-    private static void histogram(Proof proof, Figure figure, Html html) {
-        var current = new Distributions.Sample("current", proof.today().values(figure));
-        var best = new Distributions.Sample("best", proof.best().values(figure));
+    private static void histogram(HoldoutValidation proof, ComparedMetric figure, Html html) {
+        var current = new CdfChart.Sample("current", proof.today().values(figure));
+        var best = new CdfChart.Sample("best", proof.best().values(figure));
         if (current.times().length == 0 || best.times().length == 0) {
             return;
         }
@@ -181,7 +184,7 @@ record TuningPage(
         html.element("h3", title);
         html.element("p", "The share of the fresh seeds whose run has at most this value.");
         html.raw("</figcaption><div class=\"scroll\" tabindex=\"0\">");
-        html.raw(new Distributions(title, current, best).svg());
+        html.raw(new CdfChart(title, current, best).svg());
         html.raw("</div></figure>\n");
     }
 
@@ -206,7 +209,7 @@ record TuningPage(
         html.raw("</div>\n");
     }
 
-    private void figure(Figure across, Figure up, Html html) {
+    private void figure(ComparedMetric across, ComparedMetric up, Html html) {
         var points = new ArrayList<Point>();
         for (var trial : tuning.trials()) {
             var x = trial.value(across);
@@ -222,7 +225,7 @@ record TuningPage(
                         .filter(goal -> goal.figure().equals(across))
                         .mapToDouble(goal -> goal.threshold().bound())
                         .findFirst();
-        var drawn = new Tradeoff(side(across), side(up), points, bound);
+        var drawn = new ParetoChart(side(across), side(up), points, bound);
         if (drawn.isEmpty()) {
             return;
         }
@@ -241,12 +244,12 @@ record TuningPage(
         html.raw("</div></figure>\n");
     }
 
-    private static Side side(Figure figure) {
+    private static Side side(ComparedMetric figure) {
         return new Side(figure.name(), TuningReport.scale(figure));
     }
 
     /// A candidate's label in charts and tables; candidates on the Pareto front are numbered.
-    private String name(Trial trial) {
+    private String name(TuningCandidate trial) {
         return switch (report.role(trial)) {
             case TODAY -> "current";
             case BEST -> "best";

@@ -1,18 +1,18 @@
 package io.faultline.scenario.tune;
 
-import io.faultline.report.chart.Scale;
-import io.faultline.report.chart.Tradeoff.Role;
+import io.faultline.report.chart.ParetoChart.Role;
+import io.faultline.report.chart.ValueUnit;
 import io.faultline.report.json.JsonObject;
 import io.faultline.report.text.Quantity;
 import io.faultline.scenario.Source;
-import io.faultline.scenario.campaign.Columns;
 import io.faultline.scenario.campaign.Confidence;
-import io.faultline.scenario.compare.Contrast;
-import io.faultline.scenario.compare.Figure;
+import io.faultline.scenario.campaign.TextColumns;
+import io.faultline.scenario.compare.ComparedMetric;
+import io.faultline.scenario.compare.MetricChange;
 import io.faultline.scenario.lint.Contradiction;
-import io.faultline.scenario.store.CampaignFolder;
+import io.faultline.scenario.store.CampaignDirectory;
 import io.faultline.scenario.sweep.Axis;
-import io.faultline.scenario.sweep.Sweep;
+import io.faultline.scenario.sweep.ParameterSweep;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -38,14 +38,14 @@ public final class TuningReport {
 
     private static final int MOST_SHOWN = 10;
 
-    private final Tuning tuning;
-    private final Tuning.Plan plan;
+    private final Tuner tuning;
+    private final Tuner.Plan plan;
     private final Source written;
-    private final Sweep.Plan cells;
+    private final ParameterSweep.Plan cells;
     private final boolean isComplete;
     private final String version;
-    private final Choice choice;
-    private final Optional<Proof> proof;
+    private final ParetoSelection choice;
+    private final Optional<HoldoutValidation> proof;
 
     /// @param tuning the candidates and their runs
     /// @param written the source text of the scenario
@@ -53,7 +53,11 @@ public final class TuningReport {
     /// @param isComplete whether all runs have finished
     /// @param version the Faultline version
     public TuningReport(
-            Tuning tuning, Source written, Sweep.Plan cells, boolean isComplete, String version) {
+            Tuner tuning,
+            Source written,
+            ParameterSweep.Plan cells,
+            boolean isComplete,
+            String version) {
         this.tuning = tuning;
         this.plan = tuning.plan();
         this.written = written;
@@ -64,7 +68,8 @@ public final class TuningReport {
         this.proof =
                 isComplete && !tuning.fresh().isEmpty()
                         ? Optional.of(
-                                Proof.of(tuning.fresh().getFirst(), tuning.fresh().getLast(), plan))
+                                HoldoutValidation.of(
+                                        tuning.fresh().getFirst(), tuning.fresh().getLast(), plan))
                         : Optional.empty();
     }
 
@@ -75,7 +80,7 @@ public final class TuningReport {
         if (choice.chosen().isEmpty()) {
             return unmeasured().isPresent() ? Verdict.UNSURE : Verdict.UNREACHED;
         }
-        return proof.map(Proof::verdict).orElse(Verdict.TODAY);
+        return proof.map(HoldoutValidation::verdict).orElse(Verdict.TODAY);
     }
 
     /// Why the runs of programs allow no choice, if they measured too little.
@@ -93,19 +98,19 @@ public final class TuningReport {
     }
 
     /// The settings that were measured. A single numeric setting is in ascending order.
-    List<Trial> byValue() {
+    List<TuningCandidate> byValue() {
         return tuning.trials().stream()
                 .filter(trial -> trial.runs() > 0 && !trial.isDisqualified())
                 .sorted(Comparator.comparingDouble(TuningReport::position))
                 .toList();
     }
 
-    private static double position(Trial trial) {
+    private static double position(TuningCandidate trial) {
         var values = trial.cell().values();
         return values.size() == 1 ? Axis.magnitude(values.firstEntry().getValue()).orElse(0) : 0;
     }
 
-    Role role(Trial trial) {
+    Role role(TuningCandidate trial) {
         if (trial == tuning.today()) {
             return Role.TODAY;
         }
@@ -143,20 +148,20 @@ public final class TuningReport {
                                 + scenario(best));
     }
 
-    private String scenario(Trial best) {
+    private String scenario(TuningCandidate best) {
         var full = cells.cells().get(best.cell().number()).scenario();
-        return Edit.of(written, changes(best), full).orElse(full);
+        return ScenarioTextEditor.of(written, changes(best), full).orElse(full);
     }
 
     /// The values that differ from the current settings.
-    private Map<String, String> changes(Trial best) {
+    private Map<String, String> changes(TuningCandidate best) {
         var changes = new LinkedHashMap<>(best.cell().values());
         changes.entrySet().removeAll(tuning.today().cell().values().entrySet());
         return changes;
     }
 
     /// Writes all result files except the run log, which already exists.
-    public void write(CampaignFolder folder) throws IOException {
+    public void write(CampaignDirectory folder) throws IOException {
         if (tuned().isPresent()) {
             write(folder, "tuned.yaml", tuned().get());
         }
@@ -171,7 +176,8 @@ public final class TuningReport {
         return new TuningPage(this, tuning, proof, howFar).html();
     }
 
-    private static void write(CampaignFolder folder, String name, String text) throws IOException {
+    private static void write(CampaignDirectory folder, String name, String text)
+            throws IOException {
         folder.write(name, out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
     }
 
@@ -181,7 +187,9 @@ public final class TuningReport {
                         + plan.costs().stream()
                                 .map(cost -> cost.figure().name())
                                 .collect(Collectors.joining(", "))
-                : plan.goals().stream().map(Goal::toString).collect(Collectors.joining(" and "));
+                : plan.goals().stream()
+                        .map(TuningGoal::toString)
+                        .collect(Collectors.joining(" and "));
     }
 
     String version() {
@@ -198,13 +206,14 @@ public final class TuningReport {
         return switch (verdict()) {
             case BETTER ->
                     "%s is significantly better than the current settings: %s"
-                            .formatted(best(), proof.flatMap(Proof::gain).orElseThrow());
+                            .formatted(
+                                    best(), proof.flatMap(HoldoutValidation::gain).orElseThrow());
             case MIXED ->
                     "%s is a trade-off: %s, but %s"
                             .formatted(
                                     best(),
-                                    proof.flatMap(Proof::gain).orElseThrow(),
-                                    proof.flatMap(Proof::price).orElseThrow());
+                                    proof.flatMap(HoldoutValidation::gain).orElseThrow(),
+                                    proof.flatMap(HoldoutValidation::price).orElseThrow());
             case TODAY ->
                     "no settings that %s are better than the current ones".formatted(considered());
             case UNSURE -> proof.map(this::doubt).or(this::unmeasured).orElseThrow();
@@ -220,7 +229,7 @@ public final class TuningReport {
     }
 
     /// The candidates for the best settings that lint rejects.
-    private List<Trial> rejected() {
+    private List<TuningCandidate> rejected() {
         return tuning.trials().stream()
                 .filter(trial -> tuning.gate().knownObjection(trial.cell()).isPresent())
                 .toList();
@@ -261,7 +270,7 @@ public final class TuningReport {
     }
 
     /// Why the held-out seeds did not confirm the best candidate.
-    private String doubt(Proof proof) {
+    private String doubt(HoldoutValidation proof) {
         long first = plan.cells().seeds().count();
         long further = plan.confirming().count();
         if (proof.best().isDisqualified()) {
@@ -279,7 +288,7 @@ public final class TuningReport {
                             Quantity.count(further, "fresh seed"),
                             first + further);
         }
-        if (proof.differences().stream().allMatch(Contrast::isNone)) {
+        if (proof.differences().stream().allMatch(MetricChange::isNone)) {
             return "%s looks best on the first %s, but is identical to the current settings on %s"
                     .formatted(
                             best(),
@@ -321,12 +330,12 @@ public final class TuningReport {
                                                         price(trial))));
     }
 
-    private Stream<Trial> candidates() {
+    private Stream<TuningCandidate> candidates() {
         return tuning.trials().stream().filter(trial -> !trial.isDisqualified());
     }
 
     /// Describes the first cost in which a candidate is worse than the current settings so far.
-    private String price(Trial trial) {
+    private String price(TuningCandidate trial) {
         return plan.costs().stream()
                 .filter(cost -> cost.of(trial).isPresent() && cost.of(tuning.today()).isPresent())
                 .filter(cost ->
@@ -399,7 +408,7 @@ public final class TuningReport {
                 row.addAll(row(it, difference));
                 rows.add(row);
             }
-            lines.addAll(Columns.aligned(rows));
+            lines.addAll(TextColumns.aligned(rows));
         });
         if (!tuning.influences().isEmpty()) {
             lines.add("");
@@ -410,12 +419,12 @@ public final class TuningReport {
 
     /// The statistics that determine the choice: the failure rate if any run failed, the goals and
     /// the costs.
-    List<Figure> judged() {
+    List<ComparedMetric> judged() {
         boolean isFailing =
                 tuning.trials().stream()
-                        .anyMatch(trial -> trial.value(Figure.FAILING).orElse(0) > 0);
+                        .anyMatch(trial -> trial.value(ComparedMetric.FAILING).orElse(0) > 0);
         return Stream.concat(
-                        isFailing ? Stream.of(Figure.FAILING) : Stream.empty(),
+                        isFailing ? Stream.of(ComparedMetric.FAILING) : Stream.empty(),
                         plan.figures().stream())
                 .toList();
     }
@@ -445,7 +454,7 @@ public final class TuningReport {
                 row.add(Quantity.count(trial.runs()));
                 rows.add(row);
             }
-            return rows.size() == 1 ? List.of() : Columns.aligned(rows);
+            return rows.size() == 1 ? List.of() : TextColumns.aligned(rows);
         }
         rows.add(row("current", tuning.today()));
         choice.chosen()
@@ -456,30 +465,30 @@ public final class TuningReport {
                 .filter(trial -> trial != tuning.today())
                 .limit(MOST_SHOWN)
                 .forEach(trial -> rows.add(row("front", trial)));
-        return Columns.aligned(rows);
+        return TextColumns.aligned(rows);
     }
 
-    private List<String> row(String what, Trial trial) {
+    private List<String> row(String what, TuningCandidate trial) {
         var row = new ArrayList<>(List.of(what));
         row.addAll(trial.cell().values().sequencedValues());
         judged().forEach(figure -> row.add(written(figure, trial.value(figure))));
         return row;
     }
 
-    static String written(Figure figure, OptionalDouble value) {
+    static String written(ComparedMetric figure, OptionalDouble value) {
         return value.isPresent() ? scale(figure).text(value.getAsDouble()) : "–";
     }
 
-    static Scale scale(Figure figure) {
+    static ValueUnit scale(ComparedMetric figure) {
         return switch (figure.unit()) {
-            case TIME -> Scale.TIME;
-            case SHARE -> Scale.SHARE;
-            case NUMBER -> Scale.NUMBER;
+            case TIME -> ValueUnit.TIME;
+            case SHARE -> ValueUnit.SHARE;
+            case NUMBER -> ValueUnit.NUMBER;
         };
     }
 
     /// The table row that compares a statistic between the current and the best settings.
-    List<String> row(Proof it, Contrast difference) {
+    List<String> row(HoldoutValidation it, MetricChange difference) {
         if (difference.pairs() == 0) {
             return List.of("–", "–", "", "", "nothing to compare");
         }
@@ -495,14 +504,14 @@ public final class TuningReport {
 
     /// `tune.json` as a text.
     public String json() {
-        var differences = proof.map(Proof::differences).orElse(List.of());
+        var differences = proof.map(HoldoutValidation::differences).orElse(List.of());
         return new JsonObject()
                 .with("schemaVersion", SCHEMA_VERSION)
                 .with("version", version)
                 .with("scenario", plan.cells().name())
                 .with("ended", isComplete ? "all" : "interrupted")
                 .with("verdict", verdict())
-                .with("goals", plan.goals().stream().map(Goal::toString))
+                .with("goals", plan.goals().stream().map(TuningGoal::toString))
                 .with("seeds", plan.cells().seeds().toString())
                 .with("confirmingSeeds", plan.confirming().toString())
                 .with("best", choice.chosen().map(it -> it.cell().number()))
@@ -514,7 +523,7 @@ public final class TuningReport {
                 .text();
     }
 
-    private JsonObject json(Contrast difference) {
+    private JsonObject json(MetricChange difference) {
         var json =
                 new JsonObject()
                         .with("number", difference.figure().name())
@@ -530,7 +539,7 @@ public final class TuningReport {
         return json.with("shown", proof.orElseThrow().shown().contains(difference.figure()));
     }
 
-    private JsonObject json(Trial trial) {
+    private JsonObject json(TuningCandidate trial) {
         var numbers = new JsonObject();
         judged().forEach(figure -> numbers.with(figure.name(), trial.value(figure)));
         var json =

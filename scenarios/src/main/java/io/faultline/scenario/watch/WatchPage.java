@@ -7,11 +7,11 @@ import io.faultline.scenario.format.Problem;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/// Renders the live browser page of watch mode: a header with the current [Status] and any scenario
-/// errors, above a frame with the report of the latest run.
+/// Renders the live browser page of watch mode: a header with the current [WatchStatus] and any
+/// scenario errors, above a frame with the report of the latest run.
 ///
 /// @param status the status to show
-record WatchPage(Status status) {
+record WatchPage(WatchStatus status) {
 
     /// The full page. Without JavaScript, it reloads itself periodically.
     String html() {

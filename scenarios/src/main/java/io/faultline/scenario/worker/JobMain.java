@@ -14,9 +14,9 @@ final class JobMain {
 
     private static final Duration PERIOD = Duration.ofMillis(200);
 
-    private final Wire.Out answers;
-    private final SynchronousQueue<Job<?>> jobs = new SynchronousQueue<>();
-    private volatile Running running;
+    private final WorkerSerialization.Out answers;
+    private final SynchronousQueue<WorkerJob<?>> jobs = new SynchronousQueue<>();
+    private volatile SimulationHandle running;
 
     /// Applies to the whole job, which may repeat its simulation.
     private volatile boolean isInterrupted;
@@ -45,20 +45,19 @@ final class JobMain {
         }
     }
 
-    private JobMain(Wire.Out answers) {
+    private JobMain(WorkerSerialization.Out answers) {
         this.answers = answers;
     }
 
     public static void main(String[] args) throws IOException, InterruptedException {
         var out = new FileOutputStream(FileDescriptor.out);
-        System.setOut(
-                System.err); // Other output must not corrupt the stream of results.
-        var answers = Wire.to(new BufferedOutputStream(out));
+        System.setOut(System.err); // Other output must not corrupt the stream of results.
+        var answers = WorkerSerialization.to(new BufferedOutputStream(out));
         answers.flush();
         // Ctrl-C and timeout(1) signal a whole process group. The parent JVM interrupts the job,
         // and ends this JVM by closing its input.
-        Signals.handle("INT", () -> {});
-        Signals.handle("TERM", () -> {});
+        SignalHandlers.handle("INT", () -> {});
+        SignalHandlers.handle("TERM", () -> {});
         var main = new JobMain(answers);
         start("jobs", main::listen);
         start("progress", main::report);
@@ -75,12 +74,12 @@ final class JobMain {
         thread.start();
     }
 
-    private void work(Job<?> job) throws IOException {
+    private void work(WorkerJob<?> job) throws IOException {
         Done done;
         try {
             done = new Done(job.run(this::watch), false, job.hasSpentJvm());
         } catch (RuntimeException | Error e) {
-            done = new Done(Wire.sendable(e), true, true);
+            done = new Done(WorkerSerialization.sendable(e), true, true);
         }
         synchronized (this) { // No progress may be sent after the result.
             running = null;
@@ -89,7 +88,7 @@ final class JobMain {
         }
     }
 
-    private void watch(Running simulation) {
+    private void watch(SimulationHandle simulation) {
         running = simulation;
         if (isInterrupted) {
             simulation.interrupt();
@@ -99,15 +98,15 @@ final class JobMain {
 
     /// Reads the parent JVM's messages, and exits when the parent closes the stream.
     private void listen() {
-        try (var in = Wire.from(new BufferedInputStream(System.in))) {
+        try (var in = WorkerSerialization.from(new BufferedInputStream(System.in))) {
             while (true) {
                 var said = in.readObject();
-                if (said instanceof Job<?> job) {
+                if (said instanceof WorkerJob<?> job) {
                     isInterrupted = false;
                     jobs.put(job);
                 } else if (running != null) {
                     isInterrupted = true;
-                    if (running instanceof Running simulation) {
+                    if (running instanceof SimulationHandle simulation) {
                         simulation.interrupt();
                     }
                 }

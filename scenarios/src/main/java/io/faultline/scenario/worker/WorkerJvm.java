@@ -42,8 +42,8 @@ final class WorkerJvm implements AutoCloseable {
     private static final int STOPS_WITHIN = 25;
 
     private final Process process;
-    private final Wire.Out jobs;
-    private final Wire.In answers;
+    private final WorkerSerialization.Out jobs;
+    private final WorkerSerialization.In answers;
     private final Deque<String> complaints = new ArrayDeque<>();
     private final Thread listener;
     private boolean isNew = true;
@@ -59,9 +59,9 @@ final class WorkerJvm implements AutoCloseable {
         process = new ProcessBuilder(command).start();
         listener = Thread.ofPlatform().daemon().name("complaints").start(this::listen);
         try {
-            jobs = Wire.to(new BufferedOutputStream(process.getOutputStream()));
+            jobs = WorkerSerialization.to(new BufferedOutputStream(process.getOutputStream()));
             jobs.flush();
-            answers = Wire.from(new BufferedInputStream(process.getInputStream()));
+            answers = WorkerSerialization.from(new BufferedInputStream(process.getInputStream()));
         } catch (IOException e) {
             throw lost(e);
         }
@@ -104,7 +104,7 @@ final class WorkerJvm implements AutoCloseable {
     /// Sends a job to the worker and waits for the result.
     ///
     /// @throws LostJvmException if the worker exits first
-    Done run(Job<?> job, Consumer<Running> watcher) {
+    Done run(WorkerJob<?> job, Consumer<SimulationHandle> watcher) {
         isNew = false;
         Remote running = null;
         try {
@@ -180,7 +180,7 @@ final class WorkerJvm implements AutoCloseable {
     }
 
     /// A simulation in the other JVM.
-    private final class Remote implements Running {
+    private final class Remote implements SimulationHandle {
         private volatile Progress progress;
         private volatile boolean isInterrupted;
         private volatile boolean isFinished;

@@ -266,7 +266,8 @@ class CommandLineTest {
         assertThat(names)
                 .startsWith("init")
                 .containsExactlyInAnyOrderElementsOf(Main.commands().getSubcommands().keySet());
-        assertThat(list).containsSubsequence("Understand a failure:", "explain", "Compare and tune:");
+        assertThat(list)
+                .containsSubsequence("Understand a failure:", "explain", "Compare and tune:");
     }
 
     /// Only the command that is named is there when it runs, and nobody is to notice.

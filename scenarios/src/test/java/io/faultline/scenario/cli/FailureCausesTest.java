@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.scenario.Swarm;
 import io.faultline.scenario.campaign.Fields;
-import io.faultline.scenario.campaign.MadeBy;
+import io.faultline.scenario.campaign.VersionStamp;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -239,7 +239,7 @@ class FailureCausesTest {
                 "--set=swarm={ faults: 30, without: " + kinds + " }");
         var plan = folder.resolve("released/scenario.resolved.yaml");
         var stored = Files.readString(plan).replaceFirst("without:[^]]*dns-delay]?", "without: []");
-        Files.writeString(plan, MadeBy.read("0.1.0-SNAPSHOT+53b80d33de2c").into(stored));
+        Files.writeString(plan, VersionStamp.read("0.1.0-SNAPSHOT+53b80d33de2c").into(stored));
 
         assertThat(stored).doesNotContain("dns-delay");
         for (int seed = 1; seed <= 6; seed++) {

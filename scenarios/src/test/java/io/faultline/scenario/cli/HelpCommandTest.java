@@ -17,7 +17,7 @@ class HelpCommandTest {
                 .contains("Runs a scenario and checks its expectations")
                 .contains("Topics");
         assertThat(help.out().replaceAll("\\s+", " "))
-                .contains(Pages.all().stream().map(page -> page.about()).toList());
+                .contains(ReferencePages.all().stream().map(page -> page.about()).toList());
     }
 
     @ParameterizedTest

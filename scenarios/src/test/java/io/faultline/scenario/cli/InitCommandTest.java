@@ -12,7 +12,7 @@ import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.Source;
-import io.faultline.scenario.lint.Rule;
+import io.faultline.scenario.lint.LintRule;
 import io.faultline.scenario.preset.Presets;
 
 import org.junit.jupiter.api.Tag;
@@ -113,7 +113,7 @@ class InitCommandTest {
         line.addAll(List.of(options));
         assertThat(Cli.run(line.toArray(String[]::new)).code()).isZero();
         var written = new ScenarioParser(Judge.VOCABULARY).read(Source.of(file), Map.of());
-        assertThat(Rule.checkAll(written)).isEmpty();
+        assertThat(LintRule.checkAll(written)).isEmpty();
         return written.scenario();
     }
 

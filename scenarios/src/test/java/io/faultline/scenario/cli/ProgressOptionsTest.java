@@ -38,7 +38,7 @@ class ProgressOptionsTest {
         "false, xterm,      , PATIENT",
     })
     void aLineIsWrittenOverWhereSomebodySeesThat(
-            String terminal, String kind, String buildServer, Gauge gauge) {
+            String terminal, String kind, String buildServer, ProgressStyle gauge) {
         System.setProperty(TERMINAL, terminal);
         var environment =
                 buildServer == null
@@ -49,7 +49,7 @@ class ProgressOptionsTest {
 
     @ParameterizedTest
     @CsvSource({"PLAIN, PLAIN", "JSON, JSON", "NONE, NONE"})
-    void whatIsAskedForIsDoneEverywhere(Form form, Gauge gauge) {
+    void whatIsAskedForIsDoneEverywhere(Form form, ProgressStyle gauge) {
         System.setProperty(TERMINAL, "true");
         assertThat(form.gauge(new Terminal(Map.of("TERM", "xterm")))).isEqualTo(gauge);
     }
@@ -62,7 +62,7 @@ class ProgressOptionsTest {
         "--progress plain,            PLAIN",
         "--progress=PLAIN,            PLAIN",
     })
-    void whoeverIsQuietMayAskForProgressAllTheSame(String options, Gauge gauge) {
+    void whoeverIsQuietMayAskForProgressAllTheSame(String options, ProgressStyle gauge) {
         var parsed = new ProgressOptions();
         new CommandLine(parsed)
                 .setCaseInsensitiveEnumValuesAllowed(true)
@@ -72,8 +72,11 @@ class ProgressOptionsTest {
 
     @Test
     void linesComeEverLessOftenButBeforeABuildServerGivesUp() {
-        assertThat(seconds(Gauge.PLAIN)).startsWith(1L, 2L, 4L, 8L, 16L).endsWith(600L, 900L);
-        assertThat(seconds(Gauge.PATIENT)).startsWith(16L, 32L, 64L, 128L, 256L, 300L, 600L);
+        assertThat(seconds(ProgressStyle.PLAIN))
+                .startsWith(1L, 2L, 4L, 8L, 16L)
+                .endsWith(600L, 900L);
+        assertThat(seconds(ProgressStyle.PATIENT))
+                .startsWith(16L, 32L, 64L, 128L, 256L, 300L, 600L);
     }
 
     @Test
@@ -82,7 +85,7 @@ class ProgressOptionsTest {
         assertThat(new Terminal(Map.of("TERM", "xterm")).colours()).isEqualTo(Ansi.AUTO);
     }
 
-    private static List<Long> seconds(Gauge gauge) {
+    private static List<Long> seconds(ProgressStyle gauge) {
         return LongStream.rangeClosed(1, 1000)
                 .filter(second -> !gauge.text(SOMEWHERE, second).isEmpty())
                 .boxed()

@@ -1,8 +1,8 @@
 package io.faultline.scenario.cli;
 
 import io.faultline.scenario.campaign.Engine;
+import io.faultline.scenario.campaign.EngineLostException;
 import io.faultline.scenario.campaign.LocalEngine;
-import io.faultline.scenario.campaign.LostEngine;
 import io.faultline.scenario.campaign.RunRecord;
 import io.faultline.scenario.campaign.Task;
 
@@ -31,7 +31,7 @@ public final class ShortLived implements Engine.Provider {
                     some.add(tasks.next());
                 }
                 local.run(some.iterator(), records);
-                throw new LostEngine("the cluster is on fire", null);
+                throw new EngineLostException("the cluster is on fire", null);
             }
 
             @Override

@@ -25,12 +25,13 @@ class TickerTest {
 
     @Test
     void isALineOfJsonEachTimeIfThatIsAskedFor() throws Exception {
-        assertThat(said(Gauge.JSON)).startsWith("{\"runs\":1}\n{\"runs\":2}\n{\"runs\":3}\n");
+        assertThat(said(ProgressStyle.JSON))
+                .startsWith("{\"runs\":1}\n{\"runs\":2}\n{\"runs\":3}\n");
     }
 
     @Test
     void isOneLineThatIsWrittenOverOnATerminalAndGoneAtTheEnd() throws Exception {
-        assertThat(said(Gauge.BAR))
+        assertThat(said(ProgressStyle.BAR))
                 .startsWith("\r\u001b[?7l[#####---------------] 1 of 4\u001b[K\u001b[?7h\r")
                 .doesNotContain("4\n", "{")
                 .endsWith(ERASED + "HELD\n");
@@ -38,7 +39,7 @@ class TickerTest {
 
     @Test
     void isGoneBeforeSomethingElseIsPrinted() throws Exception {
-        assertThat(said(Gauge.BAR)).contains(ERASED + "HELD\n").doesNotContain("of 4HELD");
+        assertThat(said(ProgressStyle.BAR)).contains(ERASED + "HELD\n").doesNotContain("of 4HELD");
     }
 
     @Test
@@ -48,7 +49,7 @@ class TickerTest {
         try (var ticker =
                 new Ticker(
                         err,
-                        Gauge.BAR,
+                        ProgressStyle.BAR,
                         Duration.ofMillis(1),
                         () -> {
                             ticks.release();
@@ -69,13 +70,13 @@ class TickerTest {
 
     @Test
     void isNothingIfNoneIsAskedFor() throws Exception {
-        assertThat(said(Gauge.NONE)).isEqualTo("HELD\n");
+        assertThat(said(ProgressStyle.NONE)).isEqualTo("HELD\n");
     }
 
     /// What was over within a second has left nothing that would have to be taken back.
     @ParameterizedTest
     @EnumSource
-    void isNothingIfThereWasNoTimeForIt(Gauge gauge) throws IOException {
+    void isNothingIfThereWasNoTimeForIt(ProgressStyle gauge) throws IOException {
         var err = new PrintWriter(screen);
         try (var ticker =
                 new Ticker(err, gauge, Duration.ofDays(1), () -> HowFar.of("", ""), () -> {})) {
@@ -91,7 +92,7 @@ class TickerTest {
         assertThat(HowFar.of(0, 0, "none", "{}").bar()).isEqualTo("[--------------------] none");
     }
 
-    private String said(Gauge gauge) throws Exception {
+    private String said(ProgressStyle gauge) throws Exception {
         var err = new PrintWriter(screen);
         var enough = new CountDownLatch(TICKS + 1);
         var ticks = new AtomicInteger();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Simulation;
-import io.faultline.scenario.worker.Running;
+import io.faultline.scenario.worker.SimulationHandle;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -16,7 +16,7 @@ import java.util.Locale;
 @Isolated("It sets the locale of the whole JVM.")
 class WatchTest {
 
-    private final Running simulation = Running.of(new Simulation(1));
+    private final SimulationHandle simulation = SimulationHandle.of(new Simulation(1));
     private final SimTime end = new SimTime(10);
 
     @Test
@@ -61,6 +61,6 @@ class WatchTest {
     }
 
     private Watch watch() {
-        return new Watch(end, new PrintWriter(new StringWriter()), Gauge.NONE);
+        return new Watch(end, new PrintWriter(new StringWriter()), ProgressStyle.NONE);
     }
 }

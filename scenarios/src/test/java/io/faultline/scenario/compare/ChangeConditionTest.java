@@ -17,9 +17,9 @@ class ChangeConditionTest {
     private static final double SECOND = 1e9;
 
     private static Answer answer(String condition, int pairs, double before, double after) {
-        var figure = new Figure("detection.latency p99");
+        var figure = new ComparedMetric("detection.latency p99");
         return ChangeCondition.parse(condition)
-                .answer(new Difference(figure, all(pairs, before), all(pairs, after)), 0.05);
+                .answer(new PairedDifference(figure, all(pairs, before), all(pairs, after)), 0.05);
     }
 
     private static double[] all(int pairs, double value) {
@@ -49,7 +49,7 @@ class ChangeConditionTest {
 
     @Test
     void whateverGrowsFromNothingGrowsByMoreThanAnyShare() {
-        var grown = new Difference(new Figure("failures"), all(20, 0), all(20, 1));
+        var grown = new PairedDifference(new ComparedMetric("failures"), all(20, 0), all(20, 1));
         assertThat(ChangeCondition.parse("failures > +500%").answer(grown, 0.05))
                 .isEqualTo(Answer.MET);
     }

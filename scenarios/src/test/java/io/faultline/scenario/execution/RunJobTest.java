@@ -7,9 +7,9 @@ import io.faultline.scenario.Judge;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioParser;
-import io.faultline.scenario.worker.Job;
-import io.faultline.scenario.worker.Running;
-import io.faultline.scenario.worker.WorkerPool;
+import io.faultline.scenario.worker.SimulationHandle;
+import io.faultline.scenario.worker.WorkerJob;
+import io.faultline.scenario.worker.WorkerJvmPool;
 
 import org.junit.jupiter.api.Test;
 
@@ -21,8 +21,8 @@ import java.util.function.Consumer;
 /// A run that is made in another JVM.
 class RunJobTest {
 
-    private static final WorkerPool OTHERS =
-            new WorkerPool(() ->
+    private static final WorkerJvmPool OTHERS =
+            new WorkerJvmPool(() ->
                     List.of(
                             "-XX:TieredStopAtLevel=1",
                             "--add-exports=java.base/jdk.internal.vm=ALL-UNNAMED"));
@@ -35,7 +35,7 @@ class RunJobTest {
     @Test
     void itsCourseIsThatOfARunHere() {
         var options = new Run.Options("as before", "");
-        var watched = new ArrayList<Running>();
+        var watched = new ArrayList<SimulationHandle>();
         var there = OTHERS.run(RunJob.of(scenario(), options), watched::add, _ -> true, _ -> false);
         var here = new InProcessRunner().run(scenario(), options);
 
@@ -45,10 +45,10 @@ class RunJobTest {
     }
 
     /// Says which JVM does it.
-    record Who() implements Job<Long> {
+    record Who() implements WorkerJob<Long> {
 
         @Override
-        public Long run(Consumer<Running> watcher) {
+        public Long run(Consumer<SimulationHandle> watcher) {
             return ProcessHandle.current().pid();
         }
     }

@@ -67,7 +67,7 @@ class PrefixReplayTest {
     @Test
     void aVariationRepeatsTheRunOfItsParentUntilItsFirstNewFault() {
         var scenario = new ScenarioParser().parse(new Source("prefix", SCENARIO), Map.of());
-        var guide = new Guide(scenario);
+        var guide = new GuidedPlanner(scenario);
         var parent = guide.plan(1);
         var original = trace(scenario, parent);
         guide.learn(Optional.of(parent), Feedback.of(original, scenario.phases()));

@@ -69,7 +69,8 @@ class ScenarioExtensionTest {
     }
 
     @Test
-    void aFailureNamesTheSeedTheWitnessTheReportAndACommandThatReplaysIt(@TempDir Path elsewhere) throws Exception {
+    void aFailureNamesTheSeedTheWitnessTheReportAndACommandThatReplaysIt(@TempDir Path elsewhere)
+            throws Exception {
         var message = failures(test("violated").execute().testEvents()).getFirst();
         assertThat(message)
                 .startsWith("seed 7 of " + FILES + "violated.yaml: VIOLATED")
@@ -78,7 +79,9 @@ class ScenarioExtensionTest {
         assertThat(Path.of(URI.create(lines.get(1).replace("report: ", "")))).isNotEmptyFile();
         assertThat(violation(message, "replay: ", elsewhere)).contains("1.000s", "crash");
         var rerun = violation(message, "reproduce: ", elsewhere);
-        assertThat(rerun).contains("VIOLATED", "seed 7", "faultline.args").doesNotContain("./faultline");
+        assertThat(rerun)
+                .contains("VIOLATED", "seed 7", "faultline.args")
+                .doesNotContain("./faultline");
     }
 
     /// Runs the command after a label in a shell without `faultline`, and returns its output.

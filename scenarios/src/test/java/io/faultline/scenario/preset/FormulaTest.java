@@ -11,13 +11,13 @@ import java.util.Map;
 /// Settings of the model follow from few settings of the real system.
 class FormulaTest {
 
-    private static final Map<String, Amount> PARAMETERS =
+    private static final Map<String, ParameterValue> PARAMETERS =
             Map.of(
-                    "time-out", Amount.of(Duration.ofSeconds(10)),
-                    "tick", Amount.of(Duration.ofMillis(100)),
-                    "misses", new Amount(3, false),
-                    "on", new Amount(1, false),
-                    "off", new Amount(0, false));
+                    "time-out", ParameterValue.of(Duration.ofSeconds(10)),
+                    "tick", ParameterValue.of(Duration.ofMillis(100)),
+                    "misses", new ParameterValue(3, false),
+                    "on", new ParameterValue(1, false),
+                    "off", new ParameterValue(0, false));
 
     @ParameterizedTest
     @CsvSource({

@@ -13,14 +13,14 @@ import io.faultline.model.observation.ElectionObserved.VoteAsked;
 import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.Observed.StatusChanged;
 import io.faultline.scenario.Judge;
+import io.faultline.scenario.ParsedScenario;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.Source;
-import io.faultline.scenario.Written;
 import io.faultline.scenario.format.Durations;
-import io.faultline.scenario.lint.Rule;
+import io.faultline.scenario.lint.LintRule;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,7 +44,7 @@ class PresetsTest {
     /// How late the slowest one is at least, in percent of the time that the system gives.
     private static final int LATE = PRECISE ? 95 : 90;
 
-    private static Written written(String protocol, List<String> remarks) {
+    private static ParsedScenario written(String protocol, List<String> remarks) {
         var text =
                 """
                 apiVersion: faultline/v2
@@ -155,7 +155,8 @@ class PresetsTest {
     @ParameterizedTest
     @MethodSource("names")
     void noneContradictsItself(String name) {
-        assertThat(Rule.checkAll(written("{ preset: " + name + " }", new ArrayList<>()))).isEmpty();
+        assertThat(LintRule.checkAll(written("{ preset: " + name + " }", new ArrayList<>())))
+                .isEmpty();
     }
 
     /// A parameter that changes nothing would be ignored without a word.

@@ -2,7 +2,7 @@ package io.faultline.scenario.preset;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.scenario.format.Inputs;
+import io.faultline.scenario.format.DataFiles;
 import io.faultline.scenario.format.Problem;
 import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.YamlReader;
@@ -92,7 +92,7 @@ class SettingsFileTest {
                 YamlReader.read(
                         "s.yaml", "{ kind: %s, file: %s }".formatted(preset, name), problems);
         var inputs =
-                new Inputs(Optional.of(folder), problems, remark -> remarks.add(local(remark)));
+                new DataFiles(Optional.of(folder), problems, remark -> remarks.add(local(remark)));
         var values = new TreeMap<String, String>();
         ChosenPreset.read(given.orElseThrow(), inputs)
                 .orElseThrow()
@@ -212,7 +212,7 @@ class SettingsFileTest {
     void everyParameterOfEveryPresetCanComeFromAFile() throws IOException {
         for (var preset : Presets.names()) {
             var parameters = Presets.parameters(preset).keySet();
-            assertThat(parameters).containsAll(FileLayout.of(preset).keys().keySet());
+            assertThat(parameters).containsAll(ConfigFileLayout.of(preset).keys().keySet());
             var text = String.join(" = 7¶", parameters) + " = 7";
             assertThat(read(preset, "plain.conf", text)).as(preset).containsOnlyKeys(parameters);
         }

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.faultline.model.observation.ProgramObserved.Printed;
-import io.faultline.scenario.FileText;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.ScenarioParser;
+import io.faultline.scenario.ScenarioPathRewriter;
 import io.faultline.scenario.ScenarioWriter;
 import io.faultline.scenario.Sketch;
 import io.faultline.scenario.Source;
@@ -210,7 +210,7 @@ class ProjectTest {
         var first = BuildManifest.of(Stream.of(scenario));
         Sketch.of(Source.of(root.resolve("sim/app.yaml"))).seed(2).run().mustHold();
         var results = root.resolve("out");
-        var stored = FileText.into(results, ScenarioWriter.write(scenario));
+        var stored = ScenarioPathRewriter.into(results, ScenarioWriter.write(scenario));
         assertThat(
                         new ScenarioParser()
                                 .parse(

@@ -3,9 +3,9 @@ package io.faultline.scenario.program;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.faultline.model.Changed;
+import io.faultline.model.RecordCopier;
 import io.faultline.scenario.format.Literal;
-import io.faultline.scenario.service.Installation;
+import io.faultline.scenario.service.ServerInstallation;
 import io.faultline.scenario.service.ServerSettings;
 import io.faultline.scenario.service.ServerSettings.SubstituteUse;
 import io.faultline.scenario.service.ServiceKind;
@@ -60,7 +60,7 @@ class ServerChooserTest {
                 SubstituteUse.FALLBACK);
     }
 
-    private Installation find(Path path, String version) {
+    private ServerInstallation find(Path path, String version) {
         return finder().find(
                         ServiceKind.REDIS.nativeServer().orElseThrow().origin(),
                         settings(path, version));
@@ -146,7 +146,7 @@ class ServerChooserTest {
 
     @Test
     void thereIsNoFallbackIfItIsForbiddenOrWouldIgnoreASetting() {
-        var never = Changed.in(ServerSettings.DEFAULT, "substitute", SubstituteUse.NEVER);
+        var never = RecordCopier.in(ServerSettings.DEFAULT, "substitute", SubstituteUse.NEVER);
 
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> choose(ServiceKind.POSTGRES, never, Map.of(), DENIED));

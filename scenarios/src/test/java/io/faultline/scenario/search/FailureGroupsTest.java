@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.faultline.kernel.SimTime;
-import io.faultline.model.Changed;
+import io.faultline.model.RecordCopier;
 import io.faultline.report.program.Evidence.Line;
 import io.faultline.report.program.LogProfile;
 import io.faultline.report.program.SuspectLine;
@@ -61,7 +61,7 @@ class FailureGroupsTest {
     }
 
     private void add(String record, LogProfile log) {
-        groups.add(Changed.in(RunRecord.ofJson(record), "log", Optional.of(log)));
+        groups.add(RecordCopier.in(RunRecord.ofJson(record), "log", Optional.of(log)));
     }
 
     private void fail(int seed, Map<String, Integer> weights) {

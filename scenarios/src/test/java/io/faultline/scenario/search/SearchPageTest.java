@@ -63,7 +63,7 @@ class SearchPageTest {
         var news = report.news();
         assertThat(news)
                 .filteredOn(one -> !one.signature().isEmpty())
-                .extracting(News::signature)
+                .extracting(SearchDiscovery::signature)
                 .containsExactlyInAnyOrderElementsOf(report.summary().groups().keySet());
         assertThat(news.stream().flatMap(one -> one.meetings().stream()))
                 .hasSize(
@@ -71,7 +71,7 @@ class SearchPageTest {
                                 .mapToInt(row -> row.size())
                                 .sum())
                 .doesNotHaveDuplicates();
-        assertThat(news).extracting(News::runs).isSorted().allMatch(runs -> runs <= 60);
+        assertThat(news).extracting(SearchDiscovery::runs).isSorted().allMatch(runs -> runs <= 60);
     }
 
     @Test
@@ -84,9 +84,9 @@ class SearchPageTest {
 
     @Test
     void aFindingEndsInOneFullStop() throws IOException {
-        var found = new TreeMap<String, Summary.Seen>();
-        found.put("a", new Summary.Seen(1, 1, "main died: the log is empty."));
-        found.put("b", new Summary.Seen(1, 2, "a client stalled"));
+        var found = new TreeMap<String, SearchSummary.Seen>();
+        found.put("a", new SearchSummary.Seen(1, 1, "main died: the log is empty."));
+        found.put("b", new SearchSummary.Seen(1, 2, "a client stalled"));
         assertThat(new SearchPage(with(found, Optional.empty())).html())
                 .contains("the log is empty.</td>", "a client stalled.</td>");
     }
@@ -100,12 +100,13 @@ class SearchPageTest {
                 .doesNotContain("<div class=\"grid\"><figure class=\"card\"><figcaption><p>196");
     }
 
-    private SearchReport with(SortedMap<String, Summary.Seen> found, Optional<GuidedResults> guided)
+    private SearchReport with(
+            SortedMap<String, SearchSummary.Seen> found, Optional<GuidedResults> guided)
             throws IOException {
         var report = search("1..20", 1);
         var all = report.summary();
         var summary =
-                new Summary(
+                new SearchSummary(
                         all.exitCodes(),
                         new TreeMap<>(),
                         found,

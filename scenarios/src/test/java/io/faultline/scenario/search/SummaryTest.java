@@ -63,8 +63,8 @@ class SummaryTest {
             var json = record.toJson();
             assertThat(json).doesNotContain("\n");
             assertThat(RunRecord.ofJson(json).toJson()).isEqualTo(json);
-            assertThat(text(Summary.of(RunRecord.ofJson(json))))
-                    .isEqualTo(text(Summary.of(record)));
+            assertThat(text(SearchSummary.of(RunRecord.ofJson(json))))
+                    .isEqualTo(text(SearchSummary.of(record)));
         }
     }
 
@@ -139,14 +139,16 @@ class SummaryTest {
         var differs = first.comparedWith(second);
         assertThat(differs.exitCode()).isEqualTo(5);
         assertThat(differs.findings().firstEntry().getValue()).contains("seed 17 ");
-        assertThat(Summary.of(differs).groups()).containsOnlyKeys("not repeatable");
+        assertThat(SearchSummary.of(differs).groups()).containsOnlyKeys("not repeatable");
     }
 
-    private static Summary inOrder(List<RunRecord> records) {
-        return records.stream().map(Summary::of).reduce(Summary.EMPTY, Summary::merge);
+    private static SearchSummary inOrder(List<RunRecord> records) {
+        return records.stream()
+                .map(SearchSummary::of)
+                .reduce(SearchSummary.EMPTY, SearchSummary::merge);
     }
 
-    private static Summary grouped(List<RunRecord> records, Random random) {
+    private static SearchSummary grouped(List<RunRecord> records, Random random) {
         if (records.size() <= 1) {
             return inOrder(records);
         }
@@ -155,7 +157,7 @@ class SummaryTest {
                 .merge(grouped(records.subList(half, records.size()), random));
     }
 
-    private static String text(Summary summary) {
+    private static String text(SearchSummary summary) {
         var plan = Lossy.plan("1..40");
         var seeds = new TreeMap<String, Seeds>();
         summary.groups().forEach((name, group) -> seeds.put(name, Seeds.from(group.seed(), 1)));

@@ -102,7 +102,7 @@ class ServiceSettingsTest {
     })
     void theManualListsEverySettingOfANativeServer(ServiceKind service, String heading)
             throws IOException {
-        var installation = new Installation(Path.of("/usr/bin/server"), heading, "18.0");
+        var installation = new ServerInstallation(Path.of("/usr/bin/server"), heading, "18.0");
 
         assertThat(documented("guide/services.md", heading))
                 .isEqualTo(

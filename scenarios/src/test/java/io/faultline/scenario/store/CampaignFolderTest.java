@@ -18,7 +18,7 @@ class CampaignFolderTest {
     /// Whoever has the old file open, or reads it by another name, goes on to see all of it.
     @Test
     void aFileIsReplacedAndNotOverwritten() throws IOException {
-        var folder = new CampaignFolder(path, CampaignFolder.Kind.SEARCH);
+        var folder = new CampaignDirectory(path, CampaignDirectory.Kind.SEARCH);
         folder.write("file", out -> out.write(bytes("old")));
         Files.createLink(path.resolve("link"), path.resolve("file"));
         folder.write("file", out -> out.write(bytes("new")));
@@ -37,7 +37,7 @@ class CampaignFolderTest {
 
     @Test
     void resultsThatAreDamagedDoNotLetTheRunsBeDiscarded() throws IOException {
-        var folder = new CampaignFolder(path, CampaignFolder.Kind.SEARCH);
+        var folder = new CampaignDirectory(path, CampaignDirectory.Kind.SEARCH);
         folder.begin("plan").close();
         Files.writeString(path.resolve("runs.ndjson"), "{}\n");
         for (var torn : new String[] {"", "{\"schemaVer", "{}", "[]", "\u0000"}) {
@@ -53,9 +53,9 @@ class CampaignFolderTest {
 
     @Test
     void aSweepDoesNotTakeTheFolderOfASearch() throws IOException {
-        new CampaignFolder(path, CampaignFolder.Kind.SEARCH).begin("plan").close();
+        new CampaignDirectory(path, CampaignDirectory.Kind.SEARCH).begin("plan").close();
         Files.writeString(path.resolve("runs.ndjson"), "{}\n");
-        var sweep = new CampaignFolder(path, CampaignFolder.Kind.SWEEP);
+        var sweep = new CampaignDirectory(path, CampaignDirectory.Kind.SWEEP);
         assertThatThrownBy(() -> sweep.begin("plan"))
                 .hasMessageContaining("already contains a search");
         assertThatThrownBy(() -> sweep.resume("plan")).hasMessageContaining("no sweep found");

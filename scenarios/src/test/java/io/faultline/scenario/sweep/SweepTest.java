@@ -11,7 +11,7 @@ import io.faultline.scenario.campaign.Lossy;
 import io.faultline.scenario.campaign.Program;
 import io.faultline.scenario.campaign.RunRecord;
 import io.faultline.scenario.campaign.Seeds;
-import io.faultline.scenario.store.CampaignFolder;
+import io.faultline.scenario.store.CampaignDirectory;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -207,7 +207,7 @@ class SweepTest {
             throws IOException {
         var axis = Axis.parse("protocol.detector.suspect=1600ms,3s");
         var plan =
-                Sweep.Plan.of(
+                ParameterSweep.Plan.of(
                         "lossy",
                         List.of(),
                         Sampler.GRID.points(List.of(axis), 1),
@@ -215,10 +215,11 @@ class SweepTest {
                         Lossy::scenario,
                         values -> "./faultline run lossy.yaml --set " + values,
                         Seeds.from(1, repeat));
-        var folder = new CampaignFolder(path, CampaignFolder.Kind.SWEEP);
+        var folder = new CampaignDirectory(path, CampaignDirectory.Kind.SWEEP);
         try (var log =
                 resume ? folder.resume(plan.text("test")) : folder.begin(plan.text("test"))) {
-            new Campaign(new Sweep(plan), log, new LocalEngine(threads), Optional.empty()).run();
+            new Campaign(new ParameterSweep(plan), log, new LocalEngine(threads), Optional.empty())
+                    .run();
             folder.write(new SweepReport(plan, log, "test"), true);
         }
     }

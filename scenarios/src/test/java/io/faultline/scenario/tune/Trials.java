@@ -3,7 +3,7 @@ package io.faultline.scenario.tune;
 import io.faultline.report.metric.Measurement;
 import io.faultline.report.metric.Samples;
 import io.faultline.report.metric.Tally;
-import io.faultline.scenario.sweep.Sweep.Cell;
+import io.faultline.scenario.sweep.ParameterSweep.Cell;
 
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -20,10 +20,10 @@ final class Trials {
     /// @param setting the value of the one setting that is varied
     /// @param runs what was found in each run, from seed 1 on
     @SafeVarargs
-    static Trial of(String setting, Map<String, Measurement>... runs) {
+    static TuningCandidate of(String setting, Map<String, Measurement>... runs) {
         var values = new LinkedHashMap<>(Map.of("setting", setting));
         var trial =
-                new Trial(
+                new TuningCandidate(
                         new Cell(0, values, "", "", ""),
                         List.of(
                                 "detection.latency",

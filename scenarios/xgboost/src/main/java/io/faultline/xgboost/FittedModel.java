@@ -41,7 +41,12 @@ public record FittedModel(@Setting("the model file written by Training") String 
 
     private static double risk(Booster model, Telemetry telemetry) {
         try {
-            var row = new DMatrix(Example.features(telemetry), 1, Example.FEATURES, Float.NaN);
+            var row =
+                    new DMatrix(
+                            TrainingExample.features(telemetry),
+                            1,
+                            TrainingExample.FEATURES,
+                            Float.NaN);
             try {
                 return model.predict(row)[0][0];
             } finally {

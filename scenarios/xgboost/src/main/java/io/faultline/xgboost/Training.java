@@ -53,7 +53,9 @@ public final class Training {
             fit(examples).saveModel(file.toString());
             System.out.printf(
                     "%s examples, %s of them before a failure: %s%n",
-                    examples.size(), examples.stream().filter(Example::fails).count(), file);
+                    examples.size(),
+                    examples.stream().filter(TrainingExample::fails).count(),
+                    file);
         } catch (ScenarioException e) {
             System.err.println(e.getMessage());
             System.exit(65);
@@ -73,37 +75,37 @@ public final class Training {
                                 "{ class: " + Onlooker.class.getName() + " }"));
     }
 
-    static List<Example> examples(Scenario scenario, LongStream seeds) {
+    static List<TrainingExample> examples(Scenario scenario, LongStream seeds) {
         var horizon = scenario.protocol().prediction().orElseThrow().horizon();
         return seeds.boxed()
                 .flatMap(seed ->
-                        Example.of(
+                        TrainingExample.of(
                                 Run.of(scenario.withSeed(seed), "", "").result().trace(), horizon)
                                 .stream())
                 .toList();
     }
 
     /// @throws IllegalArgumentException if all examples have the same label
-    static Booster fit(List<Example> examples) throws XGBoostError {
-        if (examples.stream().map(Example::fails).distinct().count() < 2) {
+    static Booster fit(List<TrainingExample> examples) throws XGBoostError {
+        if (examples.stream().map(TrainingExample::fails).distinct().count() < 2) {
             throw new IllegalArgumentException(
                     "cannot train on "
                             + examples.size()
                             + " examples, because either all or none precede a failure; the"
                             + " scenario must have crashes or wipes at known times");
         }
-        var features = new float[examples.size() * Example.FEATURES];
+        var features = new float[examples.size() * TrainingExample.FEATURES];
         var labels = new float[examples.size()];
         for (int i = 0; i < examples.size(); i++) {
             System.arraycopy(
-                    Example.features(examples.get(i).telemetry()),
+                    TrainingExample.features(examples.get(i).telemetry()),
                     0,
                     features,
-                    i * Example.FEATURES,
-                    Example.FEATURES);
+                    i * TrainingExample.FEATURES,
+                    TrainingExample.FEATURES);
             labels[i] = examples.get(i).fails() ? 1 : 0;
         }
-        var data = new DMatrix(features, examples.size(), Example.FEATURES, Float.NaN);
+        var data = new DMatrix(features, examples.size(), TrainingExample.FEATURES, Float.NaN);
         data.setLabel(labels);
         return XGBoost.train(data, SETTINGS, ROUNDS, Map.of(), null, null);
     }

@@ -31,7 +31,7 @@ class FittedModelTest {
 
     @TempDir private static Path folder;
 
-    private static List<Example> examples;
+    private static List<TrainingExample> examples;
 
     @BeforeAll
     static void train() throws XGBoostError {
@@ -85,7 +85,7 @@ class FittedModelTest {
         var shuffled =
                 IntStream.range(0, examples.size())
                         .mapToObj(i ->
-                                new Example(
+                                new TrainingExample(
                                         examples.get(i).telemetry(),
                                         examples.get((i * 7919 + 13) % examples.size()).fails()))
                         .toList();

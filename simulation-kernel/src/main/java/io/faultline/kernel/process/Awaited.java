@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 /// time.
 ///
 /// @param <T> the type of the result
-public abstract sealed class Awaited<T> permits AwaitedInLine, Delay {
+public abstract sealed class Awaited<T> permits QueuedAwaited, Delay {
 
     private boolean here;
     private T value;
@@ -88,7 +88,7 @@ public abstract sealed class Awaited<T> permits AwaitedInLine, Delay {
         }
         var names = missing.stream().map(Awaited::toString).collect(Collectors.joining(word));
         var turn = simulation.suspension(names);
-        var gathering = new Gathering(left);
+        var gathering = new WaitCountdown(left);
         try {
             missing.forEach(one -> one.join(turn, gathering));
             if (nanos == Place.FOREVER) {
@@ -127,7 +127,7 @@ public abstract sealed class Awaited<T> permits AwaitedInLine, Delay {
     abstract boolean comesAtOnce();
 
     /// Registers the wait.
-    abstract void join(Suspension turn, Gathering gathering);
+    abstract void join(Suspension turn, WaitCountdown gathering);
 
     /// Deregisters the wait, and calls [#come] if it was satisfied.
     abstract void leave();

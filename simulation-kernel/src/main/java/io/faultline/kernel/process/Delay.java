@@ -30,7 +30,7 @@ final class Delay extends Awaited<Void> {
     }
 
     @Override
-    void join(Suspension turn, Gathering gathering) {
+    void join(Suspension turn, WaitCountdown gathering) {
         over = false;
         var simulation = Simulation.current("Awaited.delay");
         Runnable end =

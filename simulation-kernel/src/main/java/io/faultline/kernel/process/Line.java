@@ -67,7 +67,7 @@ final class Line<T> {
     ///
     /// @param turn how it is suspended in all of them
     /// @param gathering what else it waits for; null for nothing
-    Waiter<T> enter(String what, T item, int priority, Suspension turn, Gathering gathering) {
+    Waiter<T> enter(String what, T item, int priority, Suspension turn, WaitCountdown gathering) {
         var waiter = new Waiter<>(this, what, place.now(), turn, item, priority, gathering);
         var ahead = last;
         while (ahead != null && ahead.priority > priority) {

@@ -18,12 +18,12 @@ import io.faultline.kernel.SimTime;
 /// The places of a resource made by [#preemptible] can be taken away by [#preempt].
 public final class Resource {
 
-    private static final Claim ONE = new Claim(1, 0, null);
+    private static final ResourceRequest ONE = new ResourceRequest(1, 0, null);
 
     private final Place place;
-    private final Line<Claim> line;
+    private final Line<ResourceRequest> line;
     private final TimeAverage busy;
-    private final Holders holders;
+    private final ResourceHolders holders;
     private int capacity;
 
     private String aPlace;
@@ -51,7 +51,7 @@ public final class Resource {
         this.capacity = capacity;
         this.most = capacity;
         this.busy = new TimeAverage(place.now(), 0);
-        this.holders = preemptible ? new Holders(this) : null;
+        this.holders = preemptible ? new ResourceHolders(this) : null;
     }
 
     /// A resource whose places can be taken away from those that are less urgent. It keeps books of
@@ -126,9 +126,9 @@ public final class Resource {
     /// Places, to wait for together with other things; when they come, they are taken.
     public Awaited<Integer> acquiring(int places) {
         check(places);
-        return new AwaitedInLine<>(line, what(places)) {
+        return new QueuedAwaited<>(line, what(places)) {
             @Override
-            Claim item() {
+            ResourceRequest item() {
                 return claim(places, 0);
             }
 
@@ -148,7 +148,7 @@ public final class Resource {
             }
 
             @Override
-            Integer value(Claim claim) {
+            Integer value(ResourceRequest claim) {
                 return claim.places();
             }
         };
@@ -249,11 +249,11 @@ public final class Resource {
         }
     }
 
-    private Claim claim(int places, int priority) {
+    private ResourceRequest claim(int places, int priority) {
         if (holders != null) {
-            return new Claim(places, priority, place.runningEvent());
+            return new ResourceRequest(places, priority, place.runningEvent());
         }
-        return places == 1 && priority == 0 ? ONE : new Claim(places, priority, null);
+        return places == 1 && priority == 0 ? ONE : new ResourceRequest(places, priority, null);
     }
 
     /// What an event waits for; of the commonest case there is one text for all.
@@ -281,7 +281,7 @@ public final class Resource {
         return first == null || first.priority > priority;
     }
 
-    private boolean takeNow(Claim claim) {
+    private boolean takeNow(ResourceRequest claim) {
         if (!isNext(claim.priority()) || claim.places() > free()) {
             return false;
         }
@@ -312,7 +312,7 @@ public final class Resource {
         serve();
     }
 
-    private void give(Claim claim) {
+    private void give(ResourceRequest claim) {
         occupy(claim.places());
         if (holders != null) {
             holders.add(claim, new SimTime(place.now()));

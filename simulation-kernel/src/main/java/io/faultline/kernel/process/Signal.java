@@ -36,7 +36,7 @@ public final class Signal {
 
     /// The next signal, to wait for together with other things.
     public Awaited<Void> awaiting() {
-        return new AwaitedInLine<>(line, what) {
+        return new QueuedAwaited<>(line, what) {
             @Override
             boolean comesAtOnce() {
                 place.arrive("Signal.awaiting");

@@ -145,7 +145,7 @@ public final class Stock {
 
     private Awaited<Long> awaited(Line<Long> line, long amount, String verb) {
         check(amount, verb);
-        return new AwaitedInLine<>(line, what(line, amount)) {
+        return new QueuedAwaited<>(line, what(line, amount)) {
             @Override
             Long item() {
                 return amount;

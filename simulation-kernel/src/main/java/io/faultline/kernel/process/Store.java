@@ -124,7 +124,7 @@ public final class Store<T> {
 
     /// An element that is wanted, to wait for together with other things.
     public Awaited<T> taking(Predicate<? super T> wanted) {
-        return new AwaitedInLine<>(takers, anElement) {
+        return new QueuedAwaited<>(takers, anElement) {
             @Override
             boolean comesAtOnce() {
                 place.arrive("Store.taking");
@@ -151,7 +151,7 @@ public final class Store<T> {
     /// in.
     public Awaited<T> putting(T element) {
         checkNotNull(element);
-        return new AwaitedInLine<>(putters, room) {
+        return new QueuedAwaited<>(putters, room) {
             @Override
             T item() {
                 return element;

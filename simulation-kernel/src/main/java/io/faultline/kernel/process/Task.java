@@ -93,7 +93,7 @@ public final class Task<T> {
 
     /// The end of this task as one alternative of a composite wait.
     public Awaited<T> joining() {
-        return new AwaitedInLine<>(joiners, "task " + place) {
+        return new QueuedAwaited<>(joiners, "task " + place) {
             @Override
             boolean comesAtOnce() {
                 place.arrive("Task.join");

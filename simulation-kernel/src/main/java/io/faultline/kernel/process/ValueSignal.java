@@ -53,7 +53,7 @@ public final class ValueSignal<T> {
 
     /// The next signal as one alternative of a composite wait.
     public Awaited<T> awaiting() {
-        return new AwaitedInLine<>(line, what) {
+        return new QueuedAwaited<>(line, what) {
             @Override
             boolean comesAtOnce() {
                 place.arrive("ValueSignal.awaiting");

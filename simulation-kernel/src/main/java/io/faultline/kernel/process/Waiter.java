@@ -21,7 +21,7 @@ final class Waiter<T> {
     T item;
 
     /// What else the event waits for; null for nothing.
-    private final Gathering gathering;
+    private final WaitCountdown gathering;
 
     private Suspension turn;
 
@@ -42,7 +42,7 @@ final class Waiter<T> {
             Suspension turn,
             T item,
             int priority,
-            Gathering gathering) {
+            WaitCountdown gathering) {
         this.line = line;
         this.what = what;
         this.since = since;

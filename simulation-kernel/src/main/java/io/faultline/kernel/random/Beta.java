@@ -37,8 +37,7 @@ public record Beta(double alpha, double beta, double lo, double hi) implements D
     }
 
     /// The PERT distribution for a minimum, most likely and maximum value: smoother than
-    /// [Triangular], with less mass near the bounds.
-    /// The mean is `(lo + 4 * mode + hi) / 6`.
+    /// [Triangular], with less mass near the bounds. The mean is `(lo + 4 * mode + hi) / 6`.
     public static Beta pert(double lo, double mode, double hi) {
         var triangle = new Triangular(lo, mode, hi); // Validates the arguments.
         double below = (triangle.mode() - lo) / (hi - lo);

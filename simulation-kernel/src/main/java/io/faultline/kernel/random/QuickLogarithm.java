@@ -34,8 +34,8 @@ final class QuickLogarithm {
 
     /// Approximates ln(1 / x) to within [#ERROR].
     ///
-    /// With x = 2ᵉ m and a tabulated r near 1 / m, the result is ln r - e ln 2 - ln(1 + f), where
-    /// f = r m - 1 is less than 2⁻⁸, so that five terms of the series suffice.
+    /// With x = 2ᵉ m and a tabulated r near 1 / m, the result is ln r - e ln 2 - ln(1 + f), where f
+    /// = r m - 1 is less than 2⁻⁸, so that five terms of the series suffice.
     ///
     /// @param x from 2⁻⁵³ to 1
     static double ofReciprocal(double x) {

@@ -21,7 +21,7 @@ public enum Order {
         }
 
         /// Returns the next member to probe, or -1 if there is none.
-        public int next(Roster roster, int self) {
+        public int next(MemberStatusTable roster, int self) {
             if (Order.this == RANDOM) {
                 var others = roster.others(self);
                 return others.length == 0 ? -1 : others[random.nextInt(others.length)];
@@ -29,7 +29,7 @@ public enum Order {
             for (int round = 0; round < 2; round++) {
                 while (next < list.length) {
                     int member = list[next++];
-                    if (roster.standing(member) != Standing.DEAD) {
+                    if (roster.standing(member) != SwimStatus.DEAD) {
                         return member;
                     }
                 }

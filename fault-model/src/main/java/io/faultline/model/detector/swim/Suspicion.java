@@ -4,16 +4,16 @@ import java.util.HashSet;
 import java.util.Set;
 
 /// A pending suspicion of a SWIM member. Records which other members have confirmed it, since each
-/// confirmation shortens the timeout (see [SuspicionTime]).
+/// confirmation shortens the timeout (see [SuspicionTimeout]).
 public final class Suspicion {
 
-    private final SuspicionTime time;
+    private final SuspicionTimeout time;
     private final long since;
     private final Set<Integer> others = new HashSet<>(); // never iterated
     private final int first;
 
     /// @param first the member that raised the suspicion
-    public Suspicion(SuspicionTime time, long since, int first) {
+    public Suspicion(SuspicionTimeout time, long since, int first) {
         this.time = time;
         this.since = since;
         this.first = first;

@@ -4,7 +4,7 @@ import io.faultline.jdk.Disk;
 import io.faultline.jdk.Disk.Inode;
 import io.faultline.jdk.Disk.SyncMode;
 import io.faultline.jdk.Errno;
-import io.faultline.jdk.Folder;
+import io.faultline.jdk.HostFileSystem;
 import io.faultline.kernel.PostedEvent;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Simulation;
@@ -12,7 +12,7 @@ import io.faultline.kernel.entity.Kronos;
 import io.faultline.kernel.random.RandomStream;
 import io.faultline.model.Guest;
 import io.faultline.model.Turn;
-import io.faultline.model.cluster.Disk.Transfer;
+import io.faultline.model.cluster.NodeDisk.Transfer;
 import io.faultline.model.observation.DiskObserved.FileCallStalled;
 import io.faultline.model.runtime.disk.UnsyncedWrites.Sync;
 import io.faultline.supervisor.file.OpenFile;
@@ -120,7 +120,7 @@ public final class ProgramDisk implements Disk {
     /// Returns the file system view for a process that starts now.
     ///
     /// @param defaults the text of read-only files by absolute name, for those that the root lacks
-    public Folder folder(List<Path> classPath, Map<String, String> defaults) {
+    public HostFileSystem folder(List<Path> classPath, Map<String, String> defaults) {
         crashPoints.processStarted(Kronos.currentTime());
         var folder = new RootDirectory(root.toString(), classPath);
         defaults.forEach(
@@ -522,7 +522,7 @@ public final class ProgramDisk implements Disk {
         if (!unsynced.isEmpty() && !outcome.lost().isEmpty()) {
             names.names().forEach(paths::putIfAbsent);
         }
-        var discarded = new Discarded(unsynced.size());
+        var discarded = new DiskLossCollector(unsynced.size());
         discarded.addDirectoryEntries(
                 outcome.lost().stream().flatMap(it -> it.report().stream()).toList());
         for (var file : unsynced) {

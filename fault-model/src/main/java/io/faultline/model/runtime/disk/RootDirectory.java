@@ -1,6 +1,6 @@
 package io.faultline.model.runtime.disk;
 
-import io.faultline.jdk.Folder;
+import io.faultline.jdk.HostFileSystem;
 
 import java.io.File;
 import java.io.IOException;
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /// Maps a simulated program's paths to real paths, like a chroot: `/` is the program's own real
 /// directory. The JDK, the program's class path and Faultline's class path stay visible, because
 /// the JVM may load classes from them at any time.
-public final class RootDirectory implements Folder {
+public final class RootDirectory implements HostFileSystem {
 
     private static final String ROOT = "/";
     private static final String JDK = System.getProperty("java.home");
@@ -154,7 +154,7 @@ public final class RootDirectory implements Folder {
     private String target(String real) {
         try {
             return isOwn(real) && Files.isSymbolicLink(Path.of(real))
-                    ? Folder.target(Files.readSymbolicLink(Path.of(real)).toString())
+                    ? HostFileSystem.target(Files.readSymbolicLink(Path.of(real)).toString())
                     : null;
         } catch (IOException | InvalidPathException e) {
             return null; // The program's own call fails on it, too.

@@ -1,6 +1,6 @@
 package io.faultline.model.runtime.disk;
 
-import io.faultline.jdk.Folder;
+import io.faultline.jdk.HostFileSystem;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -36,7 +36,7 @@ final class TreeCopy {
     /// and not to those of this machine.
     private static Path target(Path root, Path link) throws IOException {
         var directory = Path.of("/").resolve(root.relativize(link.getParent()));
-        var target = Folder.target(Files.readSymbolicLink(link).toString());
+        var target = HostFileSystem.target(Files.readSymbolicLink(link).toString());
         var relative = directory.relativize(directory.resolve(target).normalize());
         return relative.toString().isEmpty() ? Path.of(".") : relative;
     }

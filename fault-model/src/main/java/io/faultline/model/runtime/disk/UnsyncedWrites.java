@@ -146,7 +146,7 @@ final class UnsyncedWrites {
                 resizeHoles(call.size(), call.from());
             }
             dirtied(call.from(), call.to());
-            int quoted = (int) Math.min(Discarded.QUOTED, call.to() - call.from());
+            int quoted = (int) Math.min(DiskLossCollector.QUOTED, call.to() - call.from());
             add(call, log.nextOrder(), file.read(call.from(), quoted));
         }
     }

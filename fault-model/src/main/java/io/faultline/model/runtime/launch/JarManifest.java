@@ -1,7 +1,7 @@
 package io.faultline.model.runtime.launch;
 
 import io.faultline.jdk.Launch.PackageAccess;
-import io.faultline.model.Changed;
+import io.faultline.model.RecordCopier;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ public final class JarManifest {
         Stream.concat(packages("Add-Exports", false), packages("Add-Opens", true))
                 .filter(JvmOptionParser::exists)
                 .forEach(packages::add);
-        return Changed.in(options, "packages", packages);
+        return RecordCopier.in(options, "packages", packages);
     }
 
     /// The agent that this manifest describes.

@@ -1,7 +1,7 @@
 package io.faultline.model.runtime.launch;
 
 import io.faultline.jdk.Launch.PackageAccess;
-import io.faultline.model.Changed;
+import io.faultline.model.RecordCopier;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -73,6 +73,6 @@ public record JvmOptions(
 
     /// These options after `-ea` or `-da`.
     public JvmOptions withAssertions(boolean isEnabled) {
-        return Changed.in(this, "assertions", assertions.withDefault(isEnabled));
+        return RecordCopier.in(this, "assertions", assertions.withDefault(isEnabled));
     }
 }

@@ -23,7 +23,7 @@ public final class Flows {
     public List<Flow> established() {
         return stack.connections().stream()
                 .filter(it -> it.isInUse() && isExternal(it))
-                .map(Connection::flow)
+                .map(TcpConnection::flow)
                 .toList();
     }
 
@@ -42,14 +42,14 @@ public final class Flows {
         return () -> watchers.remove(watcher);
     }
 
-    void opened(Connection connection) {
+    void opened(TcpConnection connection) {
         if (isExternal(connection)) {
             stack.observeOpened(connection.flow());
             watchers.forEach(watcher -> watcher.accept(connection.flow()));
         }
     }
 
-    private boolean isExternal(Connection connection) {
+    private boolean isExternal(TcpConnection connection) {
         return !stack.has(connection.remote().host());
     }
 

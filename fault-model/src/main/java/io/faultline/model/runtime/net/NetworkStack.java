@@ -10,7 +10,7 @@ import io.faultline.kernel.entity.Event;
 import io.faultline.kernel.entity.Kronos;
 import io.faultline.kernel.entity.NonEvent;
 import io.faultline.model.Turn;
-import io.faultline.model.cluster.Beside;
+import io.faultline.model.cluster.ColocatedEndpoint;
 import io.faultline.model.cluster.Node;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.network.Endpoint;
@@ -28,7 +28,7 @@ import io.faultline.model.observation.SocketObserved.BytesReceived;
 import io.faultline.model.observation.SocketObserved.ConnectionFailed;
 import io.faultline.model.observation.SocketObserved.Failure;
 import io.faultline.model.observation.SystemCallObserved.ConnectionOpened;
-import io.faultline.model.runtime.net.Options.Option;
+import io.faultline.model.runtime.net.SocketOptionValues.Option;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -64,20 +64,20 @@ public class NetworkStack implements Endpoint, Sockets {
     private final OperatingSystem host;
     private final Network network;
     private final NameService names;
-    private final Ports tcpPorts;
-    private final Ports udpPorts;
-    private final Map<Long, Connection> connections = new HashMap<>(); // sorted before iteration
-    private final SortedMap<Integer, List<Listener>> listeners = new TreeMap<>();
+    private final PortTable tcpPorts;
+    private final PortTable udpPorts;
+    private final Map<Long, TcpConnection> connections = new HashMap<>(); // sorted before iteration
+    private final SortedMap<Integer, List<AcceptQueue>> listeners = new TreeMap<>();
     private final Map<Integer, List<UdpSocket>> udpSockets = new HashMap<>(); // never iterated
     private final List<Runnable> watchers = new ArrayList<>();
-    private final Arrivals arrivals;
+    private final PacketSummary arrivals;
     private final Flows flows = new Flows(this);
     private final DnsClient dns = new DnsClient();
     private final NameServer nameServer;
     private int address;
 
     /// The kernel as a network host: it stays up when the node's processes are killed.
-    private static final class OperatingSystem extends Beside {
+    private static final class OperatingSystem extends ColocatedEndpoint {
 
         OperatingSystem(Node node) {
             super(node);
@@ -101,10 +101,10 @@ public class NetworkStack implements Endpoint, Sockets {
         this.names = names;
         this.nameServer = new NameServer(names, dns);
         this.address = address;
-        this.arrivals = new Arrivals(node.id());
+        this.arrivals = new PacketSummary(node.id());
         var chance = Kronos.random("ports/" + node);
-        this.tcpPorts = new Ports(chance.nextInt(Short.MAX_VALUE));
-        this.udpPorts = new Ports(chance.nextInt(Short.MAX_VALUE));
+        this.tcpPorts = new PortTable(chance.nextInt(Short.MAX_VALUE));
+        this.udpPorts = new PortTable(chance.nextInt(Short.MAX_VALUE));
     }
 
     @Override
@@ -202,7 +202,7 @@ public class NetworkStack implements Endpoint, Sockets {
     }
 
     /// Its connections, in a fixed order.
-    Collection<Connection> connections() {
+    Collection<TcpConnection> connections() {
         return new TreeMap<>(connections).values();
     }
 
@@ -237,11 +237,11 @@ public class NetworkStack implements Endpoint, Sockets {
         return has(to.host()) ? LOCAL_SEGMENT : SEGMENT;
     }
 
-    Ports tcpPorts() {
+    PortTable tcpPorts() {
         return tcpPorts;
     }
 
-    Ports udpPorts() {
+    PortTable udpPorts() {
         return udpPorts;
     }
 
@@ -254,18 +254,18 @@ public class NetworkStack implements Endpoint, Sockets {
         return connections.containsKey(ends(remote.host(), remote.port(), port));
     }
 
-    void add(Connection connection) {
+    void add(TcpConnection connection) {
         connections.put(ends(connection), connection);
         tcpPorts.take(connection.local().port(), connection);
     }
 
-    void forget(Connection connection) {
+    void forget(TcpConnection connection) {
         if (connections.remove(ends(connection), connection)) {
             tcpPorts.release(connection.local().port(), connection);
         }
     }
 
-    private static long ends(Connection connection) {
+    private static long ends(TcpConnection connection) {
         var remote = connection.remote();
         return ends(remote.host(), remote.port(), connection.local().port());
     }
@@ -275,7 +275,7 @@ public class NetworkStack implements Endpoint, Sockets {
         return (long) remoteHost << 32 | (long) remotePort << 16 | localPort;
     }
 
-    void add(Listener listener) {
+    void add(AcceptQueue listener) {
         int port = listener.local().port();
         tcpPorts.take(port, listener);
         if (!listeners.containsKey(port)) {
@@ -285,7 +285,7 @@ public class NetworkStack implements Endpoint, Sockets {
         watchers.forEach(Runnable::run);
     }
 
-    void remove(Listener listener) {
+    void remove(AcceptQueue listener) {
         int port = listener.local().port();
         var those = listeners.getOrDefault(port, List.of());
         if (those.contains(listener)) {
@@ -319,7 +319,7 @@ public class NetworkStack implements Endpoint, Sockets {
     }
 
     /// Records a connection failure in the trace.
-    void observe(Connection connection, int error) {
+    void observe(TcpConnection connection, int error) {
         if (error == Errno.ECONNREFUSED && connection.remote().port() == ECHO_PORT) {
             return; // For isReachable, this is success.
         }
@@ -347,7 +347,7 @@ public class NetworkStack implements Endpoint, Sockets {
     }
 
     /// Records in the trace when the data received without a reply reaches a requested size.
-    void observeInRow(Connection connection, long before, long now) {
+    void observeInRow(TcpConnection connection, long before, long now) {
         for (var size : names.sizes()) {
             if (before < size.count() && size.count() <= now) {
                 peer(connection.flow())
@@ -397,7 +397,7 @@ public class NetworkStack implements Endpoint, Sockets {
     }
 
     /// Sends a multicast datagram to all hosts, whose sockets filter it by group.
-    void sendToAll(Datagram datagram, Options options) {
+    void sendToAll(Datagram datagram, SocketOptionValues options) {
         for (var receiver : names.stacks()) {
             if (host.isUp()
                     && (receiver == this
@@ -409,7 +409,7 @@ public class NetworkStack implements Endpoint, Sockets {
     }
 
     /// Schedules a connection's timer.
-    void wake(Connection connection, long time) {
+    void wake(TcpConnection connection, long time) {
         Kronos.after(
                 time - Kronos.currentTime(),
                 Turn.TIMER.ofNobody(),
@@ -418,7 +418,7 @@ public class NetworkStack implements Endpoint, Sockets {
 
     /// Fires a connection's timer, if the connection still exists.
     @Event
-    void awake(Connection connection, long time) {
+    void awake(TcpConnection connection, long time) {
         if (connections.get(ends(connection)) == connection) {
             connection.awake(time);
         }
@@ -472,8 +472,8 @@ public class NetworkStack implements Endpoint, Sockets {
         }
     }
 
-    private Listener listener(Segment segment) {
-        Listener found = null;
+    private AcceptQueue listener(Segment segment) {
+        AcceptQueue found = null;
         var candidates = listeners.getOrDefault(segment.toPort(), List.of());
         for (var listener : candidates) {
             if (listener.local().host() == segment.to()) {
@@ -486,16 +486,16 @@ public class NetworkStack implements Endpoint, Sockets {
         }
         return found == null
                 ? null
-                : Ports.balance(found, candidates, segment.from(), segment.fromPort());
+                : PortTable.balance(found, candidates, segment.from(), segment.fromPort());
     }
 
-    private void accept(Segment syn, Listener listener) {
+    private void accept(Segment syn, AcceptQueue listener) {
         var connection =
-                new Connection(
+                new TcpConnection(
                         this,
                         new Address(syn.to(), syn.toPort()),
                         new Address(syn.from(), syn.fromPort()),
-                        new Options(listener.options()));
+                        new SocketOptionValues(listener.options()));
         add(connection);
         connection.accept(syn, listener);
     }
@@ -530,7 +530,7 @@ public class NetworkStack implements Endpoint, Sockets {
         if (Address.isMulticast(datagram.to())) {
             receivers.forEach(socket -> socket.arrives(datagram));
         } else if (!receivers.isEmpty()) {
-            Ports.balance(receivers.getFirst(), receivers, datagram.from(), datagram.fromPort())
+            PortTable.balance(receivers.getFirst(), receivers, datagram.from(), datagram.fromPort())
                     .arrives(datagram);
         } else {
             send(

@@ -13,35 +13,35 @@ import static io.faultline.jdk.Errno.EPIPE;
 
 import io.faultline.jdk.Address;
 import io.faultline.jdk.TcpCalls;
-import io.faultline.model.runtime.net.Options.Option;
+import io.faultline.model.runtime.net.SocketOptionValues.Option;
 
 import java.util.concurrent.TimeUnit;
 
 /// A simulated TCP socket, with non-blocking calls that return Linux error numbers. It delegates to
-/// a [Listener] once it listens, or to a [Connection] once it connects or is accepted.
-final class TcpSocket extends Socket implements TcpCalls, Ports.Holder {
+/// a [AcceptQueue] once it listens, or to a [TcpConnection] once it connects or is accepted.
+final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Holder {
 
     private final NetworkStack stack;
     private Address local = new Address(Address.ANY, 0);
-    private Listener listener;
-    private Connection connection;
+    private AcceptQueue listener;
+    private TcpConnection connection;
     private boolean hasEnded;
     private boolean readsNoMore;
     private boolean isClosed;
 
     TcpSocket(NetworkStack stack) {
-        super(new Options());
+        super(new SocketOptionValues());
         this.stack = stack;
     }
 
     /// Creates the socket of an accepted connection.
-    private TcpSocket(NetworkStack stack, Connection connection) {
+    private TcpSocket(NetworkStack stack, TcpConnection connection) {
         super(connection.options());
         this.stack = stack;
         join(connection);
     }
 
-    private void join(Connection connection) {
+    private void join(TcpConnection connection) {
         this.connection = connection;
         this.local = connection.local();
         connection.tell(this::changed);
@@ -57,7 +57,7 @@ final class TcpSocket extends Socket implements TcpCalls, Ports.Holder {
         }
         local = new Address(host, port);
         int chosen = port == 0 ? stack.tcpPorts().choose(stack.tcpPorts()::isUnused) : port;
-        if (chosen == Ports.NONE || !stack.tcpPorts().isFree(chosen, this)) {
+        if (chosen == PortTable.NONE || !stack.tcpPorts().isFree(chosen, this)) {
             local = new Address(Address.ANY, 0);
             return -EADDRINUSE;
         }
@@ -82,7 +82,7 @@ final class TcpSocket extends Socket implements TcpCalls, Ports.Holder {
                 return -EADDRINUSE;
             }
             stack.tcpPorts().release(local.port(), this);
-            listener = new Listener(local, options(), this::changed);
+            listener = new AcceptQueue(local, options(), this::changed);
             stack.add(listener);
         }
         listener.limit(backlog);
@@ -114,7 +114,7 @@ final class TcpSocket extends Socket implements TcpCalls, Ports.Holder {
         int source = local.port();
         if (source == 0) {
             source = stack.tcpPorts().choose(free -> stack.mayConnect(free, remote));
-            if (source == Ports.NONE) {
+            if (source == PortTable.NONE) {
                 return -EADDRNOTAVAIL;
             }
         } else if (stack.isConnected(source, remote)) {
@@ -122,7 +122,7 @@ final class TcpSocket extends Socket implements TcpCalls, Ports.Holder {
         } else {
             stack.tcpPorts().release(source, this);
         }
-        join(new Connection(stack, new Address(from, source), remote, options()));
+        join(new TcpConnection(stack, new Address(from, source), remote, options()));
         stack.add(connection);
         connection.connect();
         return -EINPROGRESS;

@@ -13,7 +13,7 @@ import static io.faultline.jdk.Errno.ENETUNREACH;
 import io.faultline.jdk.Address;
 import io.faultline.jdk.UdpCalls;
 import io.faultline.model.network.SocketMessage.Datagram;
-import io.faultline.model.runtime.net.Options.Option;
+import io.faultline.model.runtime.net.SocketOptionValues.Option;
 
 import java.util.ArrayDeque;
 import java.util.HashSet;
@@ -21,7 +21,7 @@ import java.util.Set;
 
 /// A simulated UDP socket, with non-blocking calls that return Linux error numbers. Datagrams may
 /// be lost, delayed or duplicated, and are dropped when the receive buffer is full.
-final class UdpSocket extends Socket implements UdpCalls, Ports.Holder {
+final class UdpSocket extends SimulatedSocket implements UdpCalls, PortTable.Holder {
 
     /// The maximum UDP payload over IPv4.
     private static final int LARGEST = 65_507;
@@ -47,7 +47,7 @@ final class UdpSocket extends Socket implements UdpCalls, Ports.Holder {
     private boolean isClosed;
 
     UdpSocket(NetworkStack stack) {
-        super(new Options());
+        super(new SocketOptionValues());
         this.stack = stack;
     }
 
@@ -62,7 +62,7 @@ final class UdpSocket extends Socket implements UdpCalls, Ports.Holder {
         var ports = stack.udpPorts();
         local = new Address(host, port);
         int chosen = port == 0 ? ports.choose(ports::isUnused) : port;
-        if (chosen == Ports.NONE || !ports.isFree(chosen, this)) {
+        if (chosen == PortTable.NONE || !ports.isFree(chosen, this)) {
             local = new Address(Address.ANY, 0);
             return -EADDRINUSE;
         }

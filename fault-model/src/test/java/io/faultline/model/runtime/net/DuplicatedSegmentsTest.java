@@ -9,7 +9,7 @@ import io.faultline.model.Probability;
 import io.faultline.model.fault.MessageDuplication;
 import io.faultline.model.fault.Selector;
 import io.faultline.model.observation.SocketObserved.ConnectionFailed;
-import io.faultline.model.runtime.net.Options.Option;
+import io.faultline.model.runtime.net.SocketOptionValues.Option;
 
 import org.junit.jupiter.api.Test;
 
@@ -115,7 +115,7 @@ class DuplicatedSegmentsTest {
     void windowProbesCauseNoStorm() {
         var ends = lan.connection();
         int written = lan.write(ends[0], "x".repeat(80_000));
-        assertThat(written).isGreaterThan(Receiver.INITIAL);
+        assertThat(written).isGreaterThan(TcpReceiver.INITIAL);
         pass(60_000);
         int read = lan.read(ends[1]).length();
         pass(1000);

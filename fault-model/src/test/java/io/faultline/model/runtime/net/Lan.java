@@ -8,7 +8,7 @@ import io.faultline.model.Probability;
 import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
 import io.faultline.model.fault.Fault;
-import io.faultline.model.runtime.net.Options.Option;
+import io.faultline.model.runtime.net.SocketOptionValues.Option;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -29,7 +29,7 @@ import io.faultline.model.fault.Selector;
 import io.faultline.model.observation.Observed.MessageDropped;
 import io.faultline.model.observation.SocketObserved;
 import io.faultline.model.observation.SocketObserved.BytesReceived;
-import io.faultline.model.runtime.net.Options.Option;
+import io.faultline.model.runtime.net.SocketOptionValues.Option;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

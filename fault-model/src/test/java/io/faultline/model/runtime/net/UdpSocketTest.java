@@ -14,7 +14,7 @@ import io.faultline.jdk.SocketCalls;
 import io.faultline.jdk.UdpCalls;
 import io.faultline.kernel.random.Constant;
 import io.faultline.kernel.random.Uniform;
-import io.faultline.model.runtime.net.Options.Option;
+import io.faultline.model.runtime.net.SocketOptionValues.Option;
 
 import org.junit.jupiter.api.Test;
 

@@ -13,7 +13,7 @@ public final class DescriptorTable {
     /// `RLIMIT_NOFILE`.
     public static final int LIMIT = 65_536;
 
-    private final List<Description> descriptions = new ArrayList<>();
+    private final List<OpenFileDescription> descriptions = new ArrayList<>();
     private final BitSet used = new BitSet();
     private final BitSet closedOnExec = new BitSet();
 
@@ -25,11 +25,11 @@ public final class DescriptorTable {
     }
 
     /// Null if the descriptor is not open.
-    public Description find(int number) {
+    public OpenFileDescription find(int number) {
         return number >= 0 && number < descriptions.size() ? descriptions.get(number) : null;
     }
 
-    public Description get(int number) {
+    public OpenFileDescription get(int number) {
         var description = find(number);
         ErrnoException.failIf(description == null, Errno.EBADF);
         return description;
@@ -38,11 +38,11 @@ public final class DescriptorTable {
     /// Gives a description the lowest free number.
     ///
     /// @param flags of which only `O_CLOEXEC` matters
-    public int add(Description description, long flags) {
+    public int add(OpenFileDescription description, long flags) {
         return add(description, 0, OpenFlags.has(flags, OpenFlags.CLOSE_ON_EXEC));
     }
 
-    public int add(Description description, int lowest, boolean closesOnExec) {
+    public int add(OpenFileDescription description, int lowest, boolean closesOnExec) {
         ErrnoException.failIf(lowest < 0 || lowest >= LIMIT, Errno.EINVAL);
         int number = used.nextClearBit(lowest);
         if (number >= LIMIT) {
@@ -54,7 +54,7 @@ public final class DescriptorTable {
     }
 
     /// Assigns a number to a description, closing the descriptor that had the number.
-    public int put(int number, Description description, boolean closesOnExec) {
+    public int put(int number, OpenFileDescription description, boolean closesOnExec) {
         ErrnoException.failIf(number < 0 || number >= LIMIT, Errno.EBADF);
         while (descriptions.size() <= number) {
             descriptions.add(null);

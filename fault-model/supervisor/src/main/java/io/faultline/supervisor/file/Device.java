@@ -8,7 +8,7 @@ import java.util.function.IntFunction;
 
 /// An open character device of a simulated host, such as `/dev/null` or `/dev/urandom`, or a
 /// guest's standard output or error stream. Reads and writes go to callbacks and never block.
-public final class Device extends Description {
+public final class Device extends OpenFileDescription {
     /// The maximum number of bytes that one read returns.
     private static final int LONGEST_READ = 1 << 20;
 

@@ -10,7 +10,7 @@ import java.util.Map;
 
 /// A simulated `epoll(7)` instance for native guests, with level-triggered, edge-triggered and
 /// one-shot interests.
-public final class Epoll extends Description {
+public final class Epoll extends OpenFileDescription {
     private static final int ONE_SHOT = 1 << 30;
     private static final int EDGE_TRIGGERED = 1 << 31;
     private static final long UNREPORTED = -1;
@@ -19,7 +19,7 @@ public final class Epoll extends Description {
     private final Map<Key, Interest> interests = new LinkedHashMap<>();
 
     /// Linux identifies an entry by both.
-    private record Key(int number, Description description) {}
+    private record Key(int number, OpenFileDescription description) {}
 
     /// As `struct epoll_event`.
     public record Event(int events, long data) {}
@@ -51,7 +51,7 @@ public final class Epoll extends Description {
         super(OpenFlags.READ_WRITE, listener);
     }
 
-    public void add(int number, Description description, Event wanted) {
+    public void add(int number, OpenFileDescription description, Event wanted) {
         ErrnoException.failIf(description instanceof OpenFile, Errno.EPERM);
         ErrnoException.failIf(description == this, Errno.EINVAL);
         var key = new Key(number, description);
@@ -60,14 +60,14 @@ public final class Epoll extends Description {
         changed();
     }
 
-    public void modify(int number, Description description, Event wanted) {
+    public void modify(int number, OpenFileDescription description, Event wanted) {
         var key = new Key(number, description);
         ErrnoException.failIf(
                 interests.replace(key, new Interest(key, wanted)) == null, Errno.ENOENT);
         changed();
     }
 
-    public void remove(int number, Description description) {
+    public void remove(int number, OpenFileDescription description) {
         ErrnoException.failIf(interests.remove(new Key(number, description)) == null, Errno.ENOENT);
     }
 

@@ -6,7 +6,7 @@ import io.faultline.supervisor.ptrace.ErrnoException;
 
 /// A simulated `eventfd(2)` for native guests: a 64-bit counter that is readable while non-zero. It
 /// also serves as the expiration counter of a `timerfd`.
-public class EventCounter extends Description {
+public class EventCounter extends OpenFileDescription {
     private final boolean isSemaphore;
     private long count;
 

@@ -2,7 +2,7 @@ package io.faultline.supervisor.file;
 
 import io.faultline.jdk.Disk;
 import io.faultline.jdk.Errno;
-import io.faultline.jdk.Folder;
+import io.faultline.jdk.HostFileSystem;
 import io.faultline.jdk.Platform;
 import io.faultline.supervisor.amd64.Abi;
 import io.faultline.supervisor.amd64.SystemCall;
@@ -113,7 +113,7 @@ public final class GuestFileSystem {
         long size =
                 stat.size()
                         - (FileType.LINK.isOf(stat) && !isInstalled
-                                ? Folder.LINK_PREFIX.length()
+                                ? HostFileSystem.LINK_PREFIX.length()
                                 : 0);
         return new Abi.Stat(
                 mount.ordinal() + 1,
@@ -231,7 +231,7 @@ public final class GuestFileSystem {
                 () ->
                         real.call(
                                 SystemCall.SYMLINKAT,
-                                real.path(Folder.LINK_PREFIX + target),
+                                real.path(HostFileSystem.LINK_PREFIX + target),
                                 RealSystem.AT_FDCWD,
                                 real.path(location.real())));
     }

@@ -1,7 +1,7 @@
 package io.faultline.supervisor.file;
 
 import io.faultline.jdk.Disk;
-import io.faultline.jdk.Folder;
+import io.faultline.jdk.HostFileSystem;
 import io.faultline.jdk.Platform;
 
 import java.io.IOException;
@@ -99,7 +99,7 @@ public final class HostFiles {
         try {
             if (Files.notExists(Path.of(root + name), LinkOption.NOFOLLOW_LINKS)) {
                 Files.createSymbolicLink(
-                        Path.of(root + name), Path.of(Folder.LINK_PREFIX + relative));
+                        Path.of(root + name), Path.of(HostFileSystem.LINK_PREFIX + relative));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -10,7 +10,7 @@ import java.util.Arrays;
 
 /// A native guest's TCP or UDP socket: adapts a socket of the simulated network to the file
 /// descriptor interface, and adds `MSG_PEEK` and socket timeouts.
-public final class InetSocket extends Description {
+public final class InetSocket extends OpenFileDescription {
     private static final int LONGEST_DATAGRAM = 65_535;
 
     private final SocketCalls socket;

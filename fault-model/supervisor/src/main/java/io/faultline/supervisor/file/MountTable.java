@@ -1,7 +1,7 @@
 package io.faultline.supervisor.file;
 
 import io.faultline.jdk.Errno;
-import io.faultline.jdk.Folder;
+import io.faultline.jdk.HostFileSystem;
 import io.faultline.supervisor.ptrace.ErrnoException;
 import io.faultline.supervisor.ptrace.RealSystem;
 
@@ -115,7 +115,7 @@ public final class MountTable {
     /// The target of a symbolic link; empty for any other file.
     public Optional<String> linkTarget(String name) {
         return links.computeIfAbsent(
-                name, _ -> real.readLink(locate(name).real).map(Folder::target));
+                name, _ -> real.readLink(locate(name).real).map(HostFileSystem::target));
     }
 
     /// A symbolic link may have been created, moved or deleted.

@@ -12,7 +12,7 @@ import java.util.List;
 
 /// A simulated `rtnetlink(7)` socket, through which native guests list the host's two network
 /// interfaces (`lo` and `eth0`) and their addresses.
-public final class NetlinkSocket extends Description {
+public final class NetlinkSocket extends OpenFileDescription {
     private static final short NLMSG_DONE = 3;
     private static final short NLM_F_MULTI = 2;
     private static final short RTM_NEWLINK = 16;

@@ -10,7 +10,7 @@ import java.util.List;
 
 /// The read or write end of a simulated pipe between native guests, buffered in the supervisor with
 /// Linux's capacity and atomic write size.
-public final class PipeEnd extends Description {
+public final class PipeEnd extends OpenFileDescription {
     /// The default capacity of a pipe, and the size up to which a write is atomic (`pipe(7)`).
     private static final int CAPACITY = 65_536;
 

@@ -8,7 +8,7 @@ import java.util.List;
 
 /// The base class of a guest's open files and directories that have a file offset. It implements
 /// `read`, `lseek` and directory listing on top of positional reads.
-public abstract class SeekableFile extends Description {
+public abstract class SeekableFile extends OpenFileDescription {
     private static final int SEEK_SET = 0;
     private static final int SEEK_CUR = 1;
     private static final int SEEK_END = 2;

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /// A simulated Unix domain socket (`unix(7)`) for native guests: stream, datagram or sequenced
 /// packet, with descriptor passing. Data is buffered in the supervisor.
-public final class UnixSocket extends Description {
+public final class UnixSocket extends OpenFileDescription {
 
     /// The default size of a send buffer.
     public static final int CAPACITY = 212_992;
@@ -32,9 +32,9 @@ public final class UnixSocket extends Description {
     private boolean writesNoMore;
 
     /// The descriptions that the last read has received, and that the next write will send.
-    private List<Description> arrived = List.of();
+    private List<OpenFileDescription> arrived = List.of();
 
-    private List<Description> departing = List.of();
+    private List<OpenFileDescription> departing = List.of();
     private String sender = "";
 
     /// With the values of `SOCK_STREAM`, `SOCK_DGRAM` and `SOCK_SEQPACKET`.
@@ -58,7 +58,7 @@ public final class UnixSocket extends Description {
     }
 
     /// @param rights the descriptions that travel with its first byte
-    private record Message(ByteBuffer data, List<Description> rights, String sender) {}
+    private record Message(ByteBuffer data, List<OpenFileDescription> rights, String sender) {}
 
     public UnixSocket(Type type, int flags, Runnable listener) {
         super(flags | OpenFlags.READ_WRITE, listener);
@@ -204,14 +204,14 @@ public final class UnixSocket extends Description {
     }
 
     /// The descriptions that came with the last read. The caller must release each.
-    public List<Description> takeRights() {
+    public List<OpenFileDescription> takeRights() {
         var rights = arrived;
         arrived = List.of();
         return rights;
     }
 
     /// Attaches descriptions to the next write (`SCM_RIGHTS`).
-    public void attach(List<Description> rights) {
+    public void attach(List<OpenFileDescription> rights) {
         departing = rights;
     }
 
@@ -229,7 +229,7 @@ public final class UnixSocket extends Description {
         ErrnoException.failIf(
                 count < data.length && (count == 0 || type != Type.STREAM), Errno.EAGAIN);
         if (count > 0 || type != Type.STREAM) {
-            departing.forEach(Description::retain);
+            departing.forEach(OpenFileDescription::retain);
             to.received.add(new Message(ByteBuffer.wrap(data, 0, count), departing, name));
             departing = List.of();
             to.buffered += count;
@@ -264,7 +264,7 @@ public final class UnixSocket extends Description {
         unbind.run();
         shutdown(true, true);
         while (!received.isEmpty()) {
-            received.remove().rights.forEach(Description::release);
+            received.remove().rights.forEach(OpenFileDescription::release);
         }
         while (isListening() && !backlog.isEmpty()) {
             backlog.remove().closed();

@@ -22,14 +22,14 @@ public final class SpinProbe {
     private static final long SIGTRAP_BIT = 1L << Tracee.SIGTRAP - 1;
 
     private final Tracee tracee;
-    private Optional<Stop> stop = Optional.empty();
+    private Optional<PtraceStop> stop = Optional.empty();
 
     public SpinProbe(Tracee tracee) {
         this.tracee = tracee;
     }
 
     /// The signal or exit that has ended the probe, if one has.
-    public Optional<Stop> stop() {
+    public Optional<PtraceStop> stop() {
         return stop;
     }
 
@@ -40,7 +40,7 @@ public final class SpinProbe {
         }
         tracee.setSignalMask(mask & ~SIGTRAP_BIT); // Else Linux would reset the guest's handler.
         boolean found = follow();
-        if (stop.filter(Stop::isExit).isEmpty()) {
+        if (stop.filter(PtraceStop::isExit).isEmpty()) {
             tracee.setSignalMask(mask);
         }
         return found;

@@ -98,7 +98,7 @@ public final class Tracee {
         ptrace(INTERRUPT, 0, 0);
         await();
         do {
-            advance(SYSCALL, Stop::isCallBoundary);
+            advance(SYSCALL, PtraceStop::isCallBoundary);
             load();
         } while (registers.result() != -Errno.ENOSYS);
         isAtEntry = true;
@@ -111,7 +111,7 @@ public final class Tracee {
     /// Runs the guest's code until the next stop.
     ///
     /// @param signal to deliver; 0 for none
-    public Stop resume(int signal) {
+    public PtraceStop resume(int signal) {
         var stop = request(CONT, signal);
         isAtEntry = stop.isIntercepted();
         if (isAtEntry) {
@@ -135,7 +135,7 @@ public final class Tracee {
         }
     }
 
-    Stop step() {
+    PtraceStop step() {
         return request(SINGLESTEP, 0);
     }
 
@@ -173,7 +173,7 @@ public final class Tracee {
         }
         if (!stop.isCallBoundary()) {
             requireAlive(stop);
-            advance(SYSCALL, Stop::isCallBoundary);
+            advance(SYSCALL, PtraceStop::isCallBoundary);
         }
         var after = fetch();
         if (stop.hasExecuted()) {
@@ -190,7 +190,7 @@ public final class Tracee {
             store(registers.copy().jumpToCall(callAddress, SystemCall.GETPID.number()));
             advance(
                     isFiltered ? CONT : SYSCALL,
-                    isFiltered ? Stop::isIntercepted : Stop::isCallBoundary);
+                    isFiltered ? PtraceStop::isIntercepted : PtraceStop::isCallBoundary);
             setSignalMask(mask);
         }
     }
@@ -258,7 +258,7 @@ public final class Tracee {
     }
 
     /// The wait status of a process whose thread has stopped at its exit.
-    public int exitStatus(Stop stop) {
+    public int exitStatus(PtraceStop stop) {
         return stop.isGone() ? stop.status() : (int) eventMessage();
     }
 
@@ -310,13 +310,13 @@ public final class Tracee {
         return real.readWords(1)[0];
     }
 
-    private void advance(int how, Predicate<Stop> target) {
+    private void advance(int how, Predicate<PtraceStop> target) {
         for (var stop = request(how, 0); !target.test(stop); stop = request(how, 0)) {
             requireAlive(stop);
         }
     }
 
-    private void requireAlive(Stop stop) {
+    private void requireAlive(PtraceStop stop) {
         if (stop.isExit()) {
             throw killedOutside();
         }
@@ -330,14 +330,14 @@ public final class Tracee {
                         + " was killed from outside the simulation, possibly for lack of memory");
     }
 
-    private Stop request(int how, int signal) {
+    private PtraceStop request(int how, int signal) {
         ptrace(how, 0, signal);
         return await();
     }
 
-    private Stop await() {
+    private PtraceStop await() {
         long result = real.frequent(SystemCall.WAIT4, tid, real.words(), WAIT_ALL, 0, 0);
-        return new Stop(result < 0 ? SIGKILL : (int) real.readWords(1)[0]);
+        return new PtraceStop(result < 0 ? SIGKILL : (int) real.readWords(1)[0]);
     }
 
     private void load() {

@@ -21,13 +21,13 @@ final class AssignedIds {
     private static final int NAMED = 3;
 
     private final ClientHistory log;
-    private final History set;
+    private final ObjectHistory set;
     private final Set<String> acknowledged;
 
     /// The writes with more than one attempt that may have taken effect.
     private final List<Call> resent;
 
-    private AssignedIds(ClientHistory log, History set) {
+    private AssignedIds(ClientHistory log, ObjectHistory set) {
         this.log = log;
         this.set = set;
         acknowledged =

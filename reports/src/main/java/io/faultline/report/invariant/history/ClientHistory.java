@@ -4,9 +4,9 @@ import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.history.Called;
 import io.faultline.model.history.Operation;
+import io.faultline.model.history.RecordedRequests;
 import io.faultline.model.history.Refused;
 import io.faultline.model.history.RequestAttempt;
-import io.faultline.model.history.Requests;
 import io.faultline.model.history.Returned;
 import io.faultline.model.observation.Observed.NodeCrashed;
 import io.faultline.model.observation.ProgramObserved.PortOpened;
@@ -30,27 +30,27 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The Jepsen-style history of a run: all operations that its clients invoked, with their
-/// responses, extracted from the trace and split into one [History] per object. It is built once
-/// per run and shared by all consistency checks, metrics and reports.
+/// responses, extracted from the trace and split into one [ObjectHistory] per object. It is built
+/// once per run and shared by all consistency checks, metrics and reports.
 public final class ClientHistory {
 
     private static final Comparator<Call> BY_BEGIN = Comparator.comparingInt(Call::begin);
 
     /// Objects of different types may share a name.
-    private record Key(String object, History.Type type) {}
+    private record Key(String object, ObjectHistory.Type type) {}
 
     private final Trace trace;
     private final int entries;
-    private final List<History> histories;
+    private final List<ObjectHistory> histories;
     private final List<Call> refused;
     private final List<ClientCall> calls;
-    private final List<UnreadLine> unread = new ArrayList<>();
+    private final List<UnparsedLine> unread = new ArrayList<>();
     private final List<String> ignored = new ArrayList<>();
 
     /// The trace index of each host's last crash; looked up, never iterated.
     private final Map<String, Integer> crashes = new HashMap<>();
 
-    private final Requests requests;
+    private final RecordedRequests requests;
 
     /// The attempts by client and number of the call; looked up, never iterated.
     private final Map<List<String>, List<RequestAttempt>> attempts;
@@ -58,7 +58,7 @@ public final class ClientHistory {
     /// The objects whose items get their ids from the service; looked up, never iterated.
     private final Set<String> assigning = new HashSet<>();
 
-    private ClientHistory(Trace trace, Servers servers, Requests requests) {
+    private ClientHistory(Trace trace, Servers servers, RecordedRequests requests) {
         this.requests = requests;
         attempts =
                 requests.attempts().stream()
@@ -77,7 +77,7 @@ public final class ClientHistory {
         logs.forEach(log -> unread.addAll(log.unread()));
         logs.forEach(log -> assigning.addAll(log.assigning()));
         histories = histories(logs, trace, unread);
-        unread.sort(Comparator.comparingInt(UnreadLine::entry));
+        unread.sort(Comparator.comparingInt(UnparsedLine::entry));
         refused = merge(logs, log -> log.calls(true));
         calls =
                 logs.stream()
@@ -87,13 +87,13 @@ public final class ClientHistory {
     }
 
     /// Reads the calls that a trace has so far.
-    public static ClientHistory of(Trace trace, Servers servers, Requests requests) {
+    public static ClientHistory of(Trace trace, Servers servers, RecordedRequests requests) {
         return new ClientHistory(trace, servers, requests);
     }
 
     /// Reads a trace whose scenario is not known.
     public static ClientHistory of(Trace trace) {
-        return of(trace, Servers.UNDECLARED, Requests.NONE);
+        return of(trace, Servers.UNDECLARED, RecordedRequests.NONE);
     }
 
     private Collection<ClientLog> read() {
@@ -135,7 +135,7 @@ public final class ClientHistory {
     }
 
     /// The requests behind the calls of declared clients.
-    public Requests requests() {
+    public RecordedRequests requests() {
         return requests;
     }
 
@@ -177,7 +177,7 @@ public final class ClientHistory {
     }
 
     /// One for each object, in order of first use.
-    List<History> histories() {
+    List<ObjectHistory> histories() {
         return histories;
     }
 
@@ -186,23 +186,23 @@ public final class ClientHistory {
         return logs.stream().map(calls).flatMap(List::stream).sorted(BY_BEGIN).toList();
     }
 
-    private static List<History> histories(
-            Collection<ClientLog> logs, Trace trace, List<UnreadLine> unread) {
+    private static List<ObjectHistory> histories(
+            Collection<ClientLog> logs, Trace trace, List<UnparsedLine> unread) {
         var objects = new LinkedHashMap<Key, List<Call>>();
         for (var call : merge(logs, log -> log.calls(false))) {
-            var key = new Key(call.object(), History.Type.of(call.operation()));
+            var key = new Key(call.object(), ObjectHistory.Type.of(call.operation()));
             objects.computeIfAbsent(key, _ -> new ArrayList<>()).add(call);
         }
         var releases = merge(logs, ClientLog::releases);
         var malformed = List.copyOf(unread);
-        var histories = new ArrayList<History>();
+        var histories = new ArrayList<ObjectHistory>();
         objects.forEach((key, calls) -> {
             var responses = new Responses(calls, trace);
             var understood = responses.calls();
             unread.addAll(responses.unread());
             var history =
-                    History.of(
-                            key.type() == History.Type.LOCK
+                    ObjectHistory.of(
+                            key.type() == ObjectHistory.Type.LOCK
                                     ? withReleases(understood, releases)
                                     : understood,
                             calls.getFirst());
@@ -211,7 +211,7 @@ public final class ClientHistory {
                     history.before(
                             Stream.concat(malformed.stream(), responses.unread().stream())
                                     .filter(line -> line.mayChange(key.object()))
-                                    .mapToInt(UnreadLine::entry)
+                                    .mapToInt(UnparsedLine::entry)
                                     .min()
                                     .orElse(Call.NEVER)));
         });
@@ -231,20 +231,20 @@ public final class ClientHistory {
                 .toList();
     }
 
-    List<History> histories(History.Type type) {
+    List<ObjectHistory> histories(ObjectHistory.Type type) {
         return histories.stream().filter(history -> history.type() == type).toList();
     }
 
     /// The sets, the queues, and the lists that only grow.
-    List<History> collections() {
+    List<ObjectHistory> collections() {
         return histories.stream().flatMap(history -> history.asCollection().stream()).toList();
     }
 
     /// The calls that ask for all items of a collection or of a copy of it, in order of invocation.
-    List<Call> listings(History collection) {
+    List<Call> listings(ObjectHistory collection) {
         return Stream.concat(
                         collection.all(Operation.LIST).stream(),
-                        histories(History.Type.COPY).stream()
+                        histories(ObjectHistory.Type.COPY).stream()
                                 .filter(copy -> copy.object().equals(collection.object()))
                                 .flatMap(copy -> copy.calls().stream()))
                 .sorted(BY_BEGIN)

@@ -58,11 +58,11 @@ final class ClientLog {
 
     /// A line that is a malformed call line or an unrelated log line.
     private static final class Suspect {
-        private final UnreadLine line;
+        private final UnparsedLine line;
         private final String style;
         private boolean isCertain;
 
-        Suspect(UnreadLine line, String style, boolean isCertain) {
+        Suspect(UnparsedLine line, String style, boolean isCertain) {
             this.line = line;
             this.style = style;
             this.isCertain = isCertain;
@@ -242,8 +242,8 @@ final class ClientLog {
         return suspect;
     }
 
-    private UnreadLine unread(Trace.Entry entry, String problem, String invocation) {
-        return new UnreadLine(entry.index(), name, entry.what().toString(), problem, invocation);
+    private UnparsedLine unread(Trace.Entry entry, String problem, String invocation) {
+        return new UnparsedLine(entry.index(), name, entry.what().toString(), problem, invocation);
     }
 
     /// The calls that were refused, or those that were not.
@@ -280,7 +280,7 @@ final class ClientLog {
     }
 
     /// The malformed lines that were answered, or that look like this client's other call lines.
-    List<UnreadLine> unread() {
+    List<UnparsedLine> unread() {
         return suspects.stream()
                 .filter(it -> it.isCertain || styles.contains(it.style))
                 .map(it -> it.line)

@@ -2,8 +2,9 @@ package io.faultline.report.invariant.history;
 
 import io.faultline.report.invariant.history.Model.Pending;
 
-/// A search state of the linearizability checker ([Sweep]): one way to linearize the history so
-/// far, given by the object's state and the pending calls that have or have not taken effect.
+/// A search state of the linearizability checker ([LinearizationSearch]): one way to linearize the
+/// history so far, given by the object's state and the pending calls that have or have not taken
+/// effect.
 ///
 /// @param state of the object after the linearized calls
 /// @param owed the calls in progress that must still take effect

@@ -25,13 +25,13 @@ final class ConservedTotal {
 
     private ConservedTotal() {}
 
-    static Outcome check(ClientHistory log) {
+    static HistoryCheckResult check(ClientHistory log) {
         var check = new ConservedTotal();
-        log.histories(History.Type.BANK).forEach(check::bank);
+        log.histories(ObjectHistory.Type.BANK).forEach(check::bank);
         if (check.held.isEmpty()) {
             check.gaps.add("no client reported a 'transfer', so nothing was checked");
         }
-        return Outcome.of(
+        return HistoryCheckResult.of(
                 check.anomalies,
                 log.gap().or(() -> check.gaps.stream().findFirst()),
                 String.join("; ", check.held));
@@ -57,7 +57,7 @@ final class ConservedTotal {
         return total(read.result()).orElseThrow();
     }
 
-    private void bank(History bank) {
+    private void bank(ObjectHistory bank) {
         var transfers = bank.all(Operation.TRANSFER);
         if (transfers.isEmpty()) {
             return;

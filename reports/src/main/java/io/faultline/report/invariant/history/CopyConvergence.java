@@ -29,21 +29,21 @@ final class CopyConvergence {
         this.log = log;
     }
 
-    static Outcome check(ClientHistory log) {
+    static HistoryCheckResult check(ClientHistory log) {
         var check = new CopyConvergence(log);
-        check.log.histories(History.Type.SET).forEach(check::set);
+        check.log.histories(ObjectHistory.Type.SET).forEach(check::set);
         if (check.agreed.isEmpty()) {
             check.gaps.add(
                     "no set was read in two places, so nothing was checked; a client needs a 'copy'"
                             + " or several hosts");
         }
-        return Outcome.of(
+        return HistoryCheckResult.of(
                 check.anomalies,
                 check.log.gap().or(() -> check.gaps.stream().findFirst()),
                 String.join("; ", check.agreed));
     }
 
-    private void set(History history) {
+    private void set(ObjectHistory history) {
         var places = finalReads(history);
         if (places.size() < 2) {
             return;
@@ -82,13 +82,13 @@ final class CopyConvergence {
                                 Quantity.count(compared.size(), "item")));
     }
 
-    private Stream<Call> refused(History history, Operation operation) {
+    private Stream<Call> refused(ObjectHistory history, Operation operation) {
         return log.refused().stream()
                 .filter(it -> it.is(operation) && it.object().equals(history.object()));
     }
 
     /// For each place that was asked, the answered reads that began after the last write.
-    private Map<String, List<Call>> finalReads(History history) {
+    private Map<String, List<Call>> finalReads(ObjectHistory history) {
         int lastWrite =
                 history.calls().stream()
                         .filter(Call::mutates)

@@ -18,44 +18,44 @@ import java.util.stream.Stream;
 final class Delivery {
 
     private final ClientHistory log;
-    private final List<History> collections;
+    private final List<ObjectHistory> collections;
 
     private Delivery(ClientHistory log) {
         this.log = log;
         collections = new ArrayList<>(log.collections());
-        log.histories(History.Type.DATABASE)
+        log.histories(ObjectHistory.Type.DATABASE)
                 .forEach(it -> collections.addAll(Transaction.lists(it)));
     }
 
-    static Outcome atLeastOnce(ClientHistory log) {
+    static HistoryCheckResult atLeastOnce(ClientHistory log) {
         return new Delivery(log).losses("lost");
     }
 
-    static Outcome atMostOnce(ClientHistory log) {
+    static HistoryCheckResult atMostOnce(ClientHistory log) {
         return new Delivery(log).duplicates();
     }
 
-    static Outcome exactlyOnce(ClientHistory log) {
+    static HistoryCheckResult exactlyOnce(ClientHistory log) {
         var delivery = new Delivery(log);
         var losses = delivery.losses("lost or duplicated");
         var duplicates = delivery.duplicates();
         var reported = losses.isConclusive() && !duplicates.isConclusive() ? duplicates : losses;
-        return new Outcome(
+        return new HistoryCheckResult(
                 Stream.concat(losses.anomalies().stream(), duplicates.anomalies().stream())
                         .toList(),
                 reported.isConclusive(),
                 reported.finding());
     }
 
-    private Outcome losses(String excluded) {
+    private HistoryCheckResult losses(String excluded) {
         var anomalies = new ArrayList<>(AssignedIds.reused(log));
         var written =
                 collections.stream().filter(it -> !it.answered(Operation.ADD).isEmpty()).toList();
-        var unread = new ArrayList<History>();
+        var unread = new ArrayList<ObjectHistory>();
         long checked = 0;
         long late = 0;
         for (var history : written) {
-            var inventory = new Inventory(withLastReads(history));
+            var inventory = new ItemCounts(withLastReads(history));
             inventory.losses().forEach(loss -> anomalies.add(Durability.anomaly(loss, log)));
             var lastRead = inventory.reads().stream().mapToInt(Call::begin).max();
             if (lastRead.isEmpty()) {
@@ -67,8 +67,8 @@ final class Delivery {
             checked += before;
             late += adds.size() - before;
         }
-        var coverage = new Coverage(written, unread);
-        return Outcome.of(
+        var coverage = new ReadCoverage(written, unread);
+        return HistoryCheckResult.of(
                 anomalies,
                 log.gap()
                         .or(() ->
@@ -88,13 +88,13 @@ final class Delivery {
     }
 
     /// Of the reads of a set, keeps only the last answered list of each server.
-    static History withLastReads(History history) {
-        if (history.type() == History.Type.QUEUE) {
+    static ObjectHistory withLastReads(ObjectHistory history) {
+        if (history.type() == ObjectHistory.Type.QUEUE) {
             return history;
         }
         var last = new HashMap<List<String>, Call>(); // looked up, never iterated
         history.answered(Operation.LIST).forEach(list -> last.put(list.values(), list));
-        return new History(
+        return new ObjectHistory(
                 history.object(),
                 history.type(),
                 history.calls().stream()
@@ -105,12 +105,12 @@ final class Delivery {
                         .toList());
     }
 
-    private Outcome duplicates() {
+    private HistoryCheckResult duplicates() {
         var anomalies = new ArrayList<>(AssignedIds.surplus(log));
         long reads = 0;
         for (var history : collections) {
             var reported = new HashSet<String>();
-            new Inventory(history)
+            new ItemCounts(history)
                     .duplicates().stream()
                             .filter(duplicate -> reported.add(duplicate.item()))
                             .forEach(
@@ -129,7 +129,7 @@ final class Delivery {
             anomalies.addAll(refusedButStored(history.object(), written, answers));
             neverWritten(written, answers).ifPresent(anomalies::add);
         }
-        return Outcome.of(
+        return HistoryCheckResult.of(
                 anomalies,
                 reads == 0
                         ? log.gap()

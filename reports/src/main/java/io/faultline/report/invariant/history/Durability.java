@@ -1,7 +1,7 @@
 package io.faultline.report.invariant.history;
 
 import io.faultline.model.history.Operation;
-import io.faultline.report.invariant.history.Inventory.Loss;
+import io.faultline.report.invariant.history.ItemCounts.Loss;
 import io.faultline.report.text.Quantity;
 
 import java.util.ArrayList;
@@ -17,14 +17,14 @@ public final class Durability {
     private Durability() {}
 
     /// Checks all sets and queues of a run.
-    public static Outcome check(ClientHistory log) {
+    public static HistoryCheckResult check(ClientHistory log) {
         var anomalies = new ArrayList<>(AssignedIds.reused(log));
         anomalies.addAll(AssignedIds.surplus(log));
-        var written = new ArrayList<History>();
-        var unread = new ArrayList<History>();
+        var written = new ArrayList<ObjectHistory>();
+        var unread = new ArrayList<ObjectHistory>();
         int reads = 0;
         for (var history : log.collections()) {
-            var inventory = new Inventory(history);
+            var inventory = new ItemCounts(history);
             inventory.losses().forEach(loss -> anomalies.add(anomaly(loss, log)));
             inventory.duplicates().forEach(duplicate -> anomalies.add(anomaly(duplicate, log)));
             int count = inventory.reads().size();
@@ -36,7 +36,7 @@ public final class Durability {
                 }
             }
         }
-        var coverage = new Coverage(written, unread);
+        var coverage = new ReadCoverage(written, unread);
         var gap =
                 log.gap()
                         .or(() ->
@@ -49,13 +49,13 @@ public final class Durability {
         var held =
                 "no acknowledged write was lost or duplicated (%s%s)"
                         .formatted(Quantity.count(reads, "read"), coverage.note());
-        return new Outcome(anomalies, gap.isEmpty(), gap.orElse(held));
+        return new HistoryCheckResult(anomalies, gap.isEmpty(), gap.orElse(held));
     }
 
     /// The trace index of the first acknowledgement of the writes that a response lacks, if any.
     public static OptionalInt firstLost(ClientHistory log, int response) {
         return log.collections().stream()
-                .flatMap(history -> new Inventory(history).losses().stream())
+                .flatMap(history -> new ItemCounts(history).losses().stream())
                 .filter(loss -> loss.read().end() == response)
                 .mapToInt(loss -> loss.first().end())
                 .findFirst();
@@ -64,12 +64,12 @@ public final class Durability {
     /// The trace indices of the invocations of all acknowledged writes that a response lacks.
     public static List<Integer> lost(ClientHistory log, int response) {
         return log.collections().stream()
-                .flatMap(history -> new Inventory(history).lost(response).stream())
+                .flatMap(history -> new ItemCounts(history).lost(response).stream())
                 .map(Call::begin)
                 .toList();
     }
 
-    static Anomaly anomaly(Inventory.Duplicate duplicate, ClientHistory log) {
+    static Anomaly anomaly(ItemCounts.Duplicate duplicate, ClientHistory log) {
         var read = duplicate.read();
         var anomaly =
                 Anomaly.of(

@@ -24,9 +24,9 @@ public enum HistoryCheck {
     SERIALIZABLE(IsolationLevel.SERIALIZABLE::check),
     STRICT_SERIALIZABLE(IsolationLevel.STRICT_SERIALIZABLE::check);
 
-    private final Function<ClientHistory, Outcome> checker;
+    private final Function<ClientHistory, HistoryCheckResult> checker;
 
-    HistoryCheck(Function<ClientHistory, Outcome> checker) {
+    HistoryCheck(Function<ClientHistory, HistoryCheckResult> checker) {
         this.checker = checker;
     }
 
@@ -36,10 +36,10 @@ public enum HistoryCheck {
     }
 
     /// Checks all calls of a run.
-    public Outcome check(ClientHistory history) {
+    public HistoryCheckResult check(ClientHistory history) {
         if ((this == LINEARIZABLE || this == ORDER_PER_KEY)
                 && history.histories().stream().anyMatch(it -> history.assignsIds(it.object()))) {
-            return new Outcome(
+            return new HistoryCheckResult(
                     List.of(),
                     false,
                     "this check needs ids that the client chooses; store and list $id, instead of"

@@ -18,16 +18,16 @@ public enum IsolationLevel {
     /// when that read was invoked. The levels that ignore real time allow this; `at-least-once` and
     /// `strict-serializable` do not.
     public static List<Anomaly> lostAppends(ClientHistory log) {
-        return LostAppends.in(log.histories(History.Type.DATABASE));
+        return LostAppends.in(log.histories(ObjectHistory.Type.DATABASE));
     }
 
     /// Reports the first anomaly of each kind, and the cycle that the weakest level forbids.
-    Outcome check(ClientHistory log) {
+    HistoryCheckResult check(ClientHistory log) {
         var anomalies = new ArrayList<Anomaly>();
         var gaps = new ArrayList<String>();
         long transactions = 0;
         long dependencies = 0;
-        for (var history : log.histories(History.Type.DATABASE)) {
+        for (var history : log.histories(ObjectHistory.Type.DATABASE)) {
             var database = new ListAppend(history, log.refused());
             var ambiguity = database.ambiguity();
             if (ambiguity.isPresent()) {
@@ -49,7 +49,7 @@ public enum IsolationLevel {
             }
         }
         boolean isEmpty = transactions == 0;
-        return Outcome.of(
+        return HistoryCheckResult.of(
                 anomalies,
                 log.gap()
                         .or(() -> gaps.stream().findFirst())

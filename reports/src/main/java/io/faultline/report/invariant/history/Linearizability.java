@@ -14,7 +14,7 @@ public final class Linearizability {
     private Linearizability() {}
 
     /// Checks all objects of a run, and reports at most one anomaly for each.
-    public static Outcome check(ClientHistory log) {
+    public static HistoryCheckResult check(ClientHistory log) {
         var anomalies = new ArrayList<Anomaly>();
         var undecided = new ArrayList<String>();
         var histories = log.histories().stream().filter(it -> it.type().hasModel()).toList();
@@ -28,9 +28,9 @@ public final class Linearizability {
         var used = histories.stream().filter(it -> answered(it) > 0).toList();
         var unread =
                 used.stream().filter(it -> it.calls().stream().noneMatch(Call::observes)).toList();
-        var coverage = new Coverage(used, unread);
+        var coverage = new ReadCoverage(used, unread);
         if (histories.isEmpty() && !log.histories().isEmpty()) {
-            return Outcome.of(
+            return HistoryCheckResult.of(
                     anomalies,
                     Optional.of(
                             "transfers, transactions and scans are not checked for linearizability,"
@@ -46,11 +46,11 @@ public final class Linearizability {
                                         "operation"),
                                 Quantity.count(used.size(), "object"),
                                 coverage.note());
-        return new Outcome(anomalies, gap.isEmpty(), gap.orElse(held));
+        return new HistoryCheckResult(anomalies, gap.isEmpty(), gap.orElse(held));
     }
 
     /// A take that returned a batch stands in a history once for each item.
-    private static long answered(History history) {
+    private static long answered(ObjectHistory history) {
         return history.calls().stream()
                 .filter(call -> !call.isOpen())
                 .mapToInt(Call::begin)
@@ -58,7 +58,7 @@ public final class Linearizability {
                 .count();
     }
 
-    private static Optional<String> gap(List<History> used, List<String> undecided) {
+    private static Optional<String> gap(List<ObjectHistory> used, List<String> undecided) {
         if (used.isEmpty()) {
             return Optional.of(
                     "no call returned, so nothing was checked; clients must report their calls as"

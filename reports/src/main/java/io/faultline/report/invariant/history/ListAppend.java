@@ -44,7 +44,7 @@ final class ListAppend {
     private final Set<String> unordered = new HashSet<>(); // looked up, never iterated
     private final Map<String, Anomaly> anomalies = new LinkedHashMap<>();
 
-    ListAppend(History database, List<Call> refused) {
+    ListAppend(ObjectHistory database, List<Call> refused) {
         transactions = database.calls().stream().map(Transaction::of).toList();
         for (int i = 0; i < transactions.size(); i++) {
             index(i);

@@ -1,6 +1,6 @@
 package io.faultline.report.invariant.history;
 
-import io.faultline.report.invariant.history.Inventory.Loss;
+import io.faultline.report.invariant.history.ItemCounts.Loss;
 import io.faultline.report.text.Quantity;
 
 import java.util.Comparator;
@@ -13,11 +13,11 @@ final class LostAppends {
     private LostAppends() {}
 
     /// One anomaly for each list whose last read lacks a committed append, in trace order.
-    static List<Anomaly> in(List<History> databases) {
+    static List<Anomaly> in(List<ObjectHistory> databases) {
         return databases.stream()
                 .flatMap(database -> Transaction.lists(database).stream())
                 .flatMap(list ->
-                        new Inventory(Delivery.withLastReads(list)).losses().stream().limit(1))
+                        new ItemCounts(Delivery.withLastReads(list)).losses().stream().limit(1))
                 .map(LostAppends::anomaly)
                 .sorted(Comparator.comparingInt(Anomaly::entry))
                 .toList();

@@ -5,7 +5,7 @@ import java.util.function.UnaryOperator;
 
 /// The sequential specification of one object (register, lock, list, set) for the linearizability
 /// checker. It also prunes the search by proposing only the steps that are worth trying. An
-/// instance serves one [Sweep].
+/// instance serves one [LinearizationSearch].
 ///
 /// @param <S> the state of the object, an immutable value
 interface Model<S> {

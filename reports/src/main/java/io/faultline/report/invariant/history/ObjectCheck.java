@@ -9,8 +9,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Decides whether the client history of one object is linearizable. It tries the fast checks first
-/// ([Zones] for registers, [Inventory] for collections), and then [searches][Sweep] with a growing
-/// number of states until it has an answer or its step budget is spent.
+/// ([Zones] for registers, [ItemCounts] for collections), and then [searches][LinearizationSearch]
+/// with a growing number of states until it has an answer or its step budget is spent.
 final class ObjectCheck {
 
     private static final int FIRST_WIDTH = 16;
@@ -22,11 +22,11 @@ final class ObjectCheck {
     private static final int COLLECTION_STEP = 4;
 
     private final int firstWidth;
-    private final Sweep.Budget budget;
+    private final LinearizationSearch.Budget budget;
     private final Optional<Anomaly> anomaly;
     private boolean isDecided = true;
 
-    ObjectCheck(History history) {
+    ObjectCheck(ObjectHistory history) {
         this(
                 history,
                 FIRST_WIDTH,
@@ -34,9 +34,9 @@ final class ObjectCheck {
                         / (history.isCollection() ? COLLECTION_STEP : 1));
     }
 
-    ObjectCheck(History history, int firstWidth, long steps) {
+    ObjectCheck(ObjectHistory history, int firstWidth, long steps) {
         this.firstWidth = firstWidth;
-        budget = new Sweep.Budget(steps);
+        budget = new LinearizationSearch.Budget(steps);
         anomaly =
                 switch (history.type()) {
                     case REGISTER -> register(history);
@@ -65,7 +65,7 @@ final class ObjectCheck {
         return isDecided || anomaly.isPresent();
     }
 
-    private Optional<Anomaly> register(History history) {
+    private Optional<Anomaly> register(ObjectHistory history) {
         var zones = new Zones(history);
         var conflict = zones.firstConflict();
         if (conflict.isPresent() || zones.isComplete()) {
@@ -75,11 +75,11 @@ final class ObjectCheck {
         return sweep(calls, history.calls(), () -> new RegisterModel(calls));
     }
 
-    private Optional<Anomaly> collection(History history) {
-        var counted = miscount(new Inventory(history));
+    private Optional<Anomaly> collection(ObjectHistory history) {
+        var counted = miscount(new ItemCounts(history));
         // Counting explains an anomaly best, but a sweep may find an earlier one.
         var calls = history.before(counted.map(Anomaly::entry).orElse(Call.NEVER)).calls();
-        boolean isQueue = history.type() == History.Type.QUEUE;
+        boolean isQueue = history.type() == ObjectHistory.Type.QUEUE;
         boolean isWhole = isQueue || calls.stream().anyMatch(Call::isSnapshot);
         var parts = new LinkedHashMap<String, List<Call>>();
         for (var call : calls) {
@@ -92,7 +92,7 @@ final class ObjectCheck {
                 .or(() -> counted);
     }
 
-    private static Optional<Anomaly> miscount(Inventory inventory) {
+    private static Optional<Anomaly> miscount(ItemCounts inventory) {
         var lost =
                 inventory.losses().stream()
                         .limit(1)
@@ -130,18 +130,19 @@ final class ObjectCheck {
     private <S> Optional<Anomaly> sweep(
             List<Call> calls, List<Call> reported, Supplier<Model<S>> model) {
         for (int width = firstWidth; !budget.isSpent(); width *= GROWTH) {
-            var restricted = new Sweep<>(model.get(), false, width, budget);
+            var restricted = new LinearizationSearch<>(model.get(), false, width, budget);
             var stuck = restricted.run(calls);
             if (stuck.isEmpty()) {
                 return Optional.empty();
             }
             if (restricted.hasDropped()) {
                 stuck =
-                        new Sweep<>(model.get(), true, Math.max(1, width / FIRST_WIDTH), budget)
+                        new LinearizationSearch<>(
+                                        model.get(), true, Math.max(1, width / FIRST_WIDTH), budget)
                                 .run(calls);
             }
             if (stuck.isPresent() && !budget.isSpent()) {
-                return stuck.map(call -> Witness.of(call, reported));
+                return stuck.map(call -> AnomalyExplainer.of(call, reported));
             }
         }
         isDecided = false;

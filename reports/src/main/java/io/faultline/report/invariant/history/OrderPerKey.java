@@ -26,7 +26,7 @@ final class OrderPerKey {
 
     private OrderPerKey() {}
 
-    static Outcome check(ClientHistory log) {
+    static HistoryCheckResult check(ClientHistory log) {
         var check = new OrderPerKey();
         for (var history : log.collections()) {
             var adds =
@@ -38,7 +38,7 @@ final class OrderPerKey {
                         .ifPresent(check.anomalies::add);
             }
         }
-        return Outcome.of(
+        return HistoryCheckResult.of(
                 check.anomalies,
                 log.gap()
                         .or(() ->

@@ -21,15 +21,15 @@ final class ReadYourWrites {
 
     private ReadYourWrites() {}
 
-    static Outcome check(ClientHistory log) {
+    static HistoryCheckResult check(ClientHistory log) {
         var check = new ReadYourWrites();
-        log.histories(History.Type.REGISTER).forEach(check::register);
+        log.histories(ObjectHistory.Type.REGISTER).forEach(check::register);
         for (var history : log.histories()) {
             history.asCollection()
-                    .filter(it -> it.type() == History.Type.SET)
+                    .filter(it -> it.type() == ObjectHistory.Type.SET)
                     .ifPresent(check::set);
         }
-        return Outcome.of(
+        return HistoryCheckResult.of(
                 check.anomalies,
                 log.gap()
                         .or(() ->
@@ -41,7 +41,7 @@ final class ReadYourWrites {
                         .formatted(Quantity.count(check.reads, "read")));
     }
 
-    private static Collection<List<Call>> sessions(History history) {
+    private static Collection<List<Call>> sessions(ObjectHistory history) {
         return history.calls().stream()
                 .filter(call -> !call.isOpen())
                 .collect(
@@ -50,7 +50,7 @@ final class ReadYourWrites {
                 .values();
     }
 
-    private void set(History history) {
+    private void set(ObjectHistory history) {
         var removed =
                 history.all(Operation.REMOVE).stream().map(Call::item).collect(Collectors.toSet());
         for (var session : sessions(history)) {
@@ -74,7 +74,7 @@ final class ReadYourWrites {
 
     /// A read misses a write if all writes of the value that it returns ended before that one
     /// began.
-    private void register(History history) {
+    private void register(ObjectHistory history) {
         var writers =
                 history.calls().stream()
                         .filter(Call::mutates)

@@ -26,7 +26,7 @@ final class Responses {
     private final boolean isListed;
     private final boolean isList;
     private final List<Call> calls = new ArrayList<>();
-    private final List<UnreadLine> unread = new ArrayList<>();
+    private final List<UnparsedLine> unread = new ArrayList<>();
 
     Responses(List<Call> reported, Trace trace) {
         this.trace = trace;
@@ -49,7 +49,7 @@ final class Responses {
         return calls;
     }
 
-    List<UnreadLine> unread() {
+    List<UnparsedLine> unread() {
         return unread;
     }
 
@@ -125,7 +125,7 @@ final class Responses {
 
     private void reject(Call call, int entry, String problem, String invocation) {
         var line = trace.get(entry).what().toString();
-        unread.add(new UnreadLine(entry, call.client(), line, problem, invocation));
+        unread.add(new UnparsedLine(entry, call.client(), line, problem, invocation));
     }
 
     /// The items of `a b`, `a,b` or `[a, b]`, separated by single spaces.

@@ -64,7 +64,7 @@ record Transaction(Call call, List<Step> steps) {
     /// The history of each list of a database, as that of a set. In the lists that are read
     /// afterwards, the first read that shows an append acknowledges a transaction without a
     /// response.
-    static List<History> lists(History database) {
+    static List<ObjectHistory> lists(ObjectHistory database) {
         var lists = new LinkedHashMap<String, List<Call>>();
         var transactions = database.calls().stream().map(Transaction::of).toList();
         var seen = firstSeen(transactions);
@@ -91,7 +91,7 @@ record Transaction(Call call, List<Step> steps) {
             }
         }
         return lists.entrySet().stream()
-                .map(it -> new History(it.getKey(), History.Type.SET, it.getValue()))
+                .map(it -> new ObjectHistory(it.getKey(), ObjectHistory.Type.SET, it.getValue()))
                 .toList();
     }
 

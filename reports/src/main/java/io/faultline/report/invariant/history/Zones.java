@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A fast linearizability check for the values of a register that were written only once, in
-/// O(n log n) time (Gibbons and Korach, *Testing Shared Memories*, 1997).
+/// A fast linearizability check for the values of a register that were written only once, in O(n
+/// log n) time (Gibbons and Korach, *Testing Shared Memories*, 1997).
 ///
 /// A write and the reads of its value form a cluster, which no other write may interrupt. Two
 /// clusters conflict if each has a call that returned before a call of the other began.
@@ -33,7 +33,7 @@ final class Zones {
     private final Cluster[] tree;
     private int count;
 
-    Zones(History history) {
+    Zones(ObjectHistory history) {
         calls = history.calls();
         initial = new Call("", "", Operation.WRITE, history.object(), List.of(""), -2, -1, "");
         Stream.concat(Stream.of(initial), calls.stream())

@@ -52,7 +52,7 @@ class DurabilityTest {
     @ParameterizedTest
     @EnumSource(names = {"GROWING_SET", "LISTED_SET", "UNIQUE_JOBS", "LISTED_QUEUE"})
     void aCorrectCollectionWithManyTimeoutsRaisesNoAlarm(Workload workload) {
-        var inventory = new Inventory(workload.generate(new Size(8, 1000, 4, 0.1), new Random(1)));
+        var inventory = new ItemCounts(workload.generate(new Size(8, 1000, 4, 0.1), new Random(1)));
         assertThat(inventory.reads()).isNotEmpty();
         assertThat(inventory.losses()).isEmpty();
         assertThat(inventory.duplicates()).isEmpty();

@@ -56,7 +56,7 @@ class LargeHistoryTest {
     }
 
     /// Appends calls that no open call explains, and that counting does not find.
-    private static History withAnomaly(History history) {
+    private static ObjectHistory withAnomaly(ObjectHistory history) {
         var calls = new ArrayList<>(history.calls());
         switch (history.type()) {
             case REGISTER -> { // a stale read of a value that was written twice
@@ -82,7 +82,7 @@ class LargeHistoryTest {
                 calls.add(call(5, 6, Operation.CONTAINS, List.of("new"), "true"));
             }
         }
-        return new History(history.object(), history.type(), calls);
+        return new ObjectHistory(history.object(), history.type(), calls);
     }
 
     private static Call call(

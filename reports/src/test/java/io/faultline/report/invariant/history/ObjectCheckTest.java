@@ -2,7 +2,7 @@ package io.faultline.report.invariant.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.report.invariant.history.History.Type;
+import io.faultline.report.invariant.history.ObjectHistory.Type;
 import io.faultline.report.invariant.history.Workload.Size;
 
 import org.junit.jupiter.api.Tag;
@@ -50,7 +50,7 @@ class ObjectCheckTest {
     }
 
     /// Gives three calls the response, or for locks the holder, of another call of their kind.
-    private static History corrupt(History history, Random random) {
+    private static ObjectHistory corrupt(ObjectHistory history, Random random) {
         var calls = new ArrayList<>(history.calls());
         for (int i = 0; i < 3; i++) {
             int index = random.nextInt(calls.size());
@@ -63,7 +63,7 @@ class ObjectCheckTest {
                 calls.set(index, call.returning(call.end(), other.result()));
             }
         }
-        return new History(history.object(), history.type(), calls);
+        return new ObjectHistory(history.object(), history.type(), calls);
     }
 
     @Test

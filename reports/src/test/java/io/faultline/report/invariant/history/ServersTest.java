@@ -2,7 +2,7 @@ package io.faultline.report.invariant.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.model.history.Requests;
+import io.faultline.model.history.RecordedRequests;
 import io.faultline.model.observation.ProgramObserved.PortOpened;
 import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.report.TraceBuilder;
@@ -22,7 +22,7 @@ class ServersTest {
         var trace = new TraceBuilder();
         trace.by("shop", 1, new PortOpened(8080), new Printed(ofShop, false));
         trace.by("client", 2, new Printed(ofClient, false));
-        return ClientHistory.of(trace.build(), servers, Requests.NONE);
+        return ClientHistory.of(trace.build(), servers, RecordedRequests.NONE);
     }
 
     private static List<String> clients(ClientHistory history) {

@@ -1,7 +1,7 @@
 package io.faultline.report.invariant.history;
 
 import io.faultline.model.history.Operation;
-import io.faultline.report.invariant.history.History.Type;
+import io.faultline.report.invariant.history.ObjectHistory.Type;
 
 import java.util.ArrayList;
 import java.util.List;

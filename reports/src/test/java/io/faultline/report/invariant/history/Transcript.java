@@ -42,7 +42,7 @@ final class Transcript {
     }
 
     /// The verdict, a colon and the sentence.
-    static String verdict(Outcome outcome) {
+    static String verdict(HistoryCheckResult outcome) {
         if (!outcome.anomalies().isEmpty()) {
             return "violated: " + outcome.anomalies().getFirst().sentence();
         }

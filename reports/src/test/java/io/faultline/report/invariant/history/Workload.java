@@ -13,7 +13,7 @@ import static io.faultline.model.history.Operation.TAKE;
 import static io.faultline.model.history.Operation.WRITE;
 
 import io.faultline.model.history.Operation;
-import io.faultline.report.invariant.history.History.Type;
+import io.faultline.report.invariant.history.ObjectHistory.Type;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -63,8 +63,8 @@ enum Workload {
         return type;
     }
 
-    History generate(Size size, Random random) {
-        return new History("x", type, new Generator(size, random).run());
+    ObjectHistory generate(Size size, Random random) {
+        return new ObjectHistory("x", type, new Generator(size, random).run());
     }
 
     private final class Generator {

@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /// Executes a query or a DML statement (`INSERT`, `UPDATE`, `DELETE`, `MERGE`, `TRUNCATE`) in the
-/// PostgreSQL substitute. It translates the statement for H2, and emulates `FOR UPDATE`,
-/// `ON CONFLICT` and `RETURNING`. After a lock wait, the statement is attempted again.
+/// PostgreSQL substitute. It translates the statement for H2, and emulates `FOR UPDATE`, `ON
+/// CONFLICT` and `RETURNING`. After a lock wait, the statement is attempted again.
 final class DataStatement {
 
     private static final Pattern ADVISORY = Pattern.compile("pg_(try_)?advisory_");

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/// Translates SQL expressions, types and queries token by token from PostgreSQL's dialect into
-/// that of H2, the engine behind the PostgreSQL substitute.
+/// Translates SQL expressions, types and queries token by token from PostgreSQL's dialect into that
+/// of H2, the engine behind the PostgreSQL substitute.
 record Dialect(SqlSession session, List<BoundValue> parameters) {
 
     /// H2 would reject other operators, or read them as something else.

@@ -1,6 +1,6 @@
 package io.faultline.scenario.preset.config;
 
-import io.faultline.scenario.format.Inputs;
+import io.faultline.scenario.format.DataFiles;
 import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
 
@@ -144,7 +144,7 @@ public final class ConfigFile {
         }
         var problems = new Problems();
         var included =
-                new Inputs(Optional.of(Path.of("")), problems, notes)
+                new DataFiles(Optional.of(Path.of("")), problems, notes)
                         .text(named, file.toString())
                         .orElseThrow(() ->
                                 new ConfigException(

@@ -11,7 +11,7 @@ final class CuttlefishConfig {
     static List<ConfigEntry> read(ConfigFile file) {
         var entries = new ArrayList<ConfigEntry>();
         for (int line = 1; line <= file.lines().size(); line++) {
-            var in = new Cursor(file, file.lines().get(line - 1) + "\n", line);
+            var in = new ConfigScanner(file, file.lines().get(line - 1) + "\n", line);
             in.skipBlanks();
             if (in.isAtLineEnd() || in.isAt("#")) {
                 continue;
@@ -30,7 +30,7 @@ final class CuttlefishConfig {
         return entries;
     }
 
-    private static String value(Cursor in) {
+    private static String value(ConfigScanner in) {
         in.skipBlanks();
         return in.isAt("'") && in.occursLater('\'')
                 ? in.quoted()

@@ -9,10 +9,10 @@ import java.util.List;
 /// Parses the Erlang term in a RabbitMQ `advanced.config` into flat entries. For example,
 /// `[{kernel, [{net_ticktime, 120}]}].` yields the key `kernel.net_ticktime`.
 final class ErlangConfig {
-    private final Cursor in;
+    private final ConfigScanner in;
 
     private ErlangConfig(ConfigFile file) {
-        in = new Cursor(file);
+        in = new ConfigScanner(file);
     }
 
     static List<ConfigEntry> read(ConfigFile file) {

@@ -12,12 +12,12 @@ final class HclConfig {
     private static final Set<String> NUMBER_TYPES =
             Set.of("Long", "NumberLong", "NumberInt", "Int32");
 
-    private final Cursor in;
+    private final ConfigScanner in;
     private final List<ConfigEntry> entries = new ArrayList<>();
     private int depth;
 
     private HclConfig(ConfigFile file) {
-        in = new Cursor(file);
+        in = new ConfigScanner(file);
     }
 
     static List<ConfigEntry> read(ConfigFile file) {

@@ -9,7 +9,7 @@ final class IniConfig {
     private IniConfig() {}
 
     static List<ConfigEntry> read(ConfigFile file) {
-        var in = new Cursor(file);
+        var in = new ConfigScanner(file);
         var entries = new ArrayList<ConfigEntry>();
         var section = "";
         while (!in.isAtEnd()) {
@@ -35,7 +35,7 @@ final class IniConfig {
         return entries;
     }
 
-    private static String text(Cursor in, String endsAt) {
+    private static String text(ConfigScanner in, String endsAt) {
         var text = new StringBuilder();
         while (!in.isAtLineEnd() && !in.isAtAny("#;") && !in.isAtAny(endsAt)) {
             if (!in.take("\\\n")) {

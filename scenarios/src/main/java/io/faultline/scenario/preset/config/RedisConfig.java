@@ -15,7 +15,7 @@ final class RedisConfig {
     static List<ConfigEntry> read(ConfigFile file) {
         var entries = new ArrayList<ConfigEntry>();
         for (int line = 1; line <= file.lines().size(); line++) {
-            var words = words(new Cursor(file, file.lines().get(line - 1), line));
+            var words = words(new ConfigScanner(file, file.lines().get(line - 1), line));
             if (words.isEmpty()) {
                 continue;
             }
@@ -40,7 +40,7 @@ final class RedisConfig {
         return entries;
     }
 
-    private static List<String> words(Cursor in) {
+    private static List<String> words(ConfigScanner in) {
         var words = new ArrayList<String>();
         for (in.skipBlanks(); !in.isAtEnd() && !in.isAt("#"); in.skipBlanks()) {
             words.add(

@@ -30,7 +30,7 @@ final class ShellConfig {
     }
 
     static List<ConfigEntry> read(ConfigFile file) {
-        var words = words(new Cursor(file));
+        var words = words(new ConfigScanner(file));
         for (int i = 0; i < words.size(); i++) {
             var word = words.get(i);
             boolean isFirst = i == 0 || words.get(i - 1).place().line() < word.place().line();
@@ -45,7 +45,7 @@ final class ShellConfig {
 
     /// Extracts the settings from an entry whose value is a command line.
     static List<ConfigEntry> inValue(ConfigFile file, ConfigEntry entry) {
-        var words = words(new Cursor(file, entry.value(), entry.place().line()));
+        var words = words(new ConfigScanner(file, entry.value(), entry.place().line()));
         return inArguments(file, entry.key(), entry.scope(), words);
     }
 
@@ -80,7 +80,7 @@ final class ShellConfig {
 
     private void rescan(String text, Word word, int depth) {
         if (depth < DEEPEST) {
-            var words = words(new Cursor(file, text, word.place().line()));
+            var words = words(new ConfigScanner(file, text, word.place().line()));
             scan(words, depth + 1);
         }
     }
@@ -108,7 +108,7 @@ final class ShellConfig {
                         .allMatch(c -> Character.isLetterOrDigit(c) || "_-.".indexOf(c) >= 0);
     }
 
-    private static List<Word> words(Cursor in) {
+    private static List<Word> words(ConfigScanner in) {
         var words = new ArrayList<Word>();
         boolean isLineStart = true;
         while (!in.isAtEnd()) {
@@ -128,7 +128,7 @@ final class ShellConfig {
 
     /// A quote that is never closed counts as a character, as it does in Docker's environment
     /// files.
-    private static String word(Cursor in) {
+    private static String word(ConfigScanner in) {
         var word = new StringBuilder();
         while (!in.isAtEnd() && !Character.isWhitespace(in.peek()) && !in.isAtAny(SEPARATORS)) {
             if (in.isAtAny("\"'") && in.occursLater(in.peek())) {
@@ -142,7 +142,7 @@ final class ShellConfig {
     }
 
     /// Keeps line breaks, so that words inside the quotes keep their line numbers.
-    private static void appendQuoted(Cursor in, StringBuilder word) {
+    private static void appendQuoted(ConfigScanner in, StringBuilder word) {
         char quote = in.next();
         while (!in.isAtEnd() && in.peek() != quote) {
             char c = in.next();

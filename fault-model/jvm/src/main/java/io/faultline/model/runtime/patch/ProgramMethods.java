@@ -161,7 +161,7 @@ final class ProgramMethods {
     }
 
     private static CodeTransform locking(Consumer<CodeBuilder> monitor) {
-        return Bracket.of(
+        return EntryExitTransform.of(
                 TypeKind.REFERENCE,
                 to -> {
                     monitor.accept(to);

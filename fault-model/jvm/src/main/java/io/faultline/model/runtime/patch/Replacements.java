@@ -33,9 +33,9 @@ import java.util.stream.Stream;
 
 /// The JDK patcher's index of which JDK methods, fields and classes are replaced, and by what.
 ///
-/// It is built from the `@InPlaceOf`, `@AddedTo` and `@OwnField` annotations in the
-/// [added classes][AddedClasses]. If several replacements apply to a caller, the one with the
-/// narrowest scope wins.
+/// It is built from the `@InPlaceOf`, `@AddedTo` and `@OwnField` annotations in the [added
+/// classes][AddedClasses]. If several replacements apply to a caller, the one with the narrowest
+/// scope wins.
 public final class Replacements {
 
     /// The caller name that stands for all application classes.

@@ -48,7 +48,7 @@ final class UpcallHooks {
     }
 
     static CodeTransform aroundLoading() {
-        return Bracket.of(
+        return EntryExitTransform.of(
                 TypeKind.INT,
                 to -> to.invokestatic(LOADING, "begin", MethodTypeDesc.of(CD_int)),
                 to -> to.invokestatic(LOADING, "end", MethodTypeDesc.of(CD_void, CD_int)));
@@ -56,7 +56,7 @@ final class UpcallHooks {
 
     static CodeTransform aroundInitialiser(MethodModel method) {
         var type = method.parent().orElseThrow().thisClass();
-        return Bracket.of(
+        return EntryExitTransform.of(
                 TypeKind.REFERENCE,
                 to -> to.ldc(type).dup().invokestatic(INITIALISERS, "begin", OF_CLASS),
                 to -> to.invokestatic(INITIALISERS, "end", OF_CLASS),

@@ -1,0 +1,172 @@
+package sun.nio.fs;
+
+import io.faultline.jdk.InPlaceOf;
+
+import sun.nio.ch.ProcessDisk;
+
+/// Replaces the `java.nio.file` system calls that change directory entries or attributes. They fail
+/// with `EACCES` outside the simulated host's own files, which protects the user's real class path,
+/// and report changes to the simulated disk.
+public final class PathMutationCalls {
+
+    private PathMutationCalls() {}
+
+    /// A system call that fails by throwing.
+    @FunctionalInterface
+    interface SystemCall extends EntryCalls.Call<UnixException> {
+        void make() throws UnixException;
+
+        @Override
+        default boolean run() throws UnixException {
+            make();
+            return true;
+        }
+    }
+
+    /// Checks that the calling program may change a directory entry.
+    ///
+    /// @return the real path of the entry; null outside a program
+    /// @throws UnixException if the entry is read-only for the program
+    private static String check(UnixPath path) throws UnixException {
+        var folder = PathNames.folder();
+        if (folder == null) {
+            return null;
+        }
+        var real = folder.entry(path.toString());
+        if (!folder.isOwn(real)) {
+            throw new UnixException(UnixConstants.EACCES);
+        }
+        return real;
+    }
+
+    static void create(UnixPath path, SystemCall call) throws UnixException {
+        EntryCalls.create(check(path), call);
+    }
+
+    private static void delete(UnixPath path, SystemCall call) throws UnixException {
+        var real = check(path);
+        if (real != null && PathNames.folder().seen(real).equals("/")) {
+            throw new UnixException(UnixConstants.EACCES);
+        }
+        EntryCalls.delete(real, call);
+    }
+
+    private static void rename(UnixPath from, UnixPath to, SystemCall call) throws UnixException {
+        EntryCalls.rename(check(from), check(to), call);
+    }
+
+    /// The same for an open file: one that is open for reading still accepts new attributes.
+    private static void check(int file) throws UnixException {
+        var folder = PathNames.folder();
+        if (folder != null && !folder.isOwn(PathNames.real(file))) {
+            throw new UnixException(UnixConstants.EACCES);
+        }
+    }
+
+    private static UnixPath checked(UnixPath path) throws UnixException {
+        check(path);
+        return path;
+    }
+
+    @InPlaceOf(UnixNativeDispatcher.class)
+    public static void unlink(UnixPath path) throws UnixException {
+        delete(path, () -> UnixNativeDispatcher.unlink(path));
+    }
+
+    @InPlaceOf(UnixNativeDispatcher.class)
+    public static void rename(UnixPath from, UnixPath to) throws UnixException {
+        rename(from, to, () -> UnixNativeDispatcher.rename(from, to));
+    }
+
+    @InPlaceOf(UnixNativeDispatcher.class)
+    public static void link(UnixPath file, UnixPath name) throws UnixException {
+        check(file);
+        create(name, () -> UnixNativeDispatcher.link(file, name));
+    }
+
+    @InPlaceOf(UnixNativeDispatcher.class)
+    public static void mkdir(UnixPath path, int mode) throws UnixException {
+        if (EntryCalls.lacksRoomForDirectory(check(path))) {
+            throw new UnixException(UnixConstants.ENOSPC);
+        }
+        create(path, () -> UnixNativeDispatcher.mkdir(path, mode));
+    }
+
+    @InPlaceOf(UnixNativeDispatcher.class)
+    public static void rmdir(UnixPath path) throws UnixException {
+        delete(path, () -> UnixNativeDispatcher.rmdir(path));
+    }
+
+    @InPlaceOf(UnixNativeDispatcher.class)
+    public static void chmod(UnixPath path, int mode) throws UnixException {
+        var followed = PathNames.followed(path);
+        var real = check(followed);
+        UnixNativeDispatcher.chmod(followed, mode);
+        ProcessDisk.attributesChanged(real);
+    }
+
+    @InPlaceOf(UnixNativeDispatcher.class)
+    public static void chown(UnixPath path, int user, int group) throws UnixException {
+        UnixNativeDispatcher.chown(checked(PathNames.followed(path)), user, group);
+    }
+
+    @InPlaceOf(UnixNativeDispatcher.class)
+    public static void lchown(UnixPath path, int user, int group) throws UnixException {
+        UnixNativeDispatcher.lchown(checked(path), user, group);
+    }
+
+    @InPlaceOf(UnixNativeDispatcher.class)
+    public static void mknod(UnixPath path, int mode, long device) throws UnixException {
+        create(path, () -> UnixNativeDispatcher.mknod(path, mode, device));
+    }
+
+    @InPlaceOf(UnixNativeDispatcher.class)
+    public static void utimensat(
+            int directory, UnixPath path, long accessed, long modified, int flags)
+            throws UnixException {
+        var resolved = RelativeCalls.resolve(directory, path, flags);
+        var real = check(resolved);
+        UnixNativeDispatcher.utimensat(directory, resolved, accessed, modified, flags);
+        ProcessDisk.attributesChanged(real);
+    }
+
+    @InPlaceOf(UnixNativeDispatcher.class)
+    public static void fchmodat(int directory, UnixPath path, int mode, int flags)
+            throws UnixException {
+        UnixNativeDispatcher.fchmodat(
+                directory, checked(RelativeCalls.resolve(directory, path, flags)), mode, flags);
+    }
+
+    @InPlaceOf(UnixNativeDispatcher.class)
+    public static void fchmod(int file, int mode) throws UnixException {
+        check(file);
+        UnixNativeDispatcher.fchmod(file, mode);
+        ProcessDisk.attributesChanged(file);
+    }
+
+    @InPlaceOf(UnixNativeDispatcher.class)
+    public static void fchown(int file, int user, int group) throws UnixException {
+        check(file);
+        UnixNativeDispatcher.fchown(file, user, group);
+    }
+
+    @InPlaceOf(UnixNativeDispatcher.class)
+    public static void futimens(int file, long accessed, long modified) throws UnixException {
+        check(file);
+        UnixNativeDispatcher.futimens(file, accessed, modified);
+        ProcessDisk.attributesChanged(file);
+    }
+
+    @InPlaceOf(UnixNativeDispatcher.class)
+    public static void fsetxattr(int file, byte[] name, long value, int length)
+            throws UnixException {
+        check(file);
+        UnixNativeDispatcher.fsetxattr(file, name, value, length);
+    }
+
+    @InPlaceOf(UnixNativeDispatcher.class)
+    public static void fremovexattr(int file, byte[] name) throws UnixException {
+        check(file);
+        UnixNativeDispatcher.fremovexattr(file, name);
+    }
+}

@@ -1,0 +1,61 @@
+package io.faultline.jdk;
+
+/// The file system of a simulated host, rooted in a directory of the real machine. It translates
+/// between the paths that programs see and real paths, and resolves symbolic links inside that
+/// root, as after `chroot`.
+public interface HostFileSystem {
+
+    /// Where every host has the JDK, wherever it is really installed.
+    String JAVA_HOME = "/usr/lib/jvm/java-25";
+
+    /// Outside the root, a program may write only to this real device and the next.
+    String NULL_DEVICE = "/dev/null";
+
+    String ZERO_DEVICE = "/dev/zero";
+
+    /// The real path of `/dev/urandom`. Each simulated device is a harmless real one, in a spelling
+    /// by which the patched JDK recognises it when it is opened.
+    String RANDOM_DEVICE = "/dev/./zero";
+
+    String OUT_DEVICE = "/dev/./null";
+    String ERROR_DEVICE = "/dev/././null";
+
+    /// Precedes the target of each symbolic link that a program creates. The real kernel cannot
+    /// follow such a link (`ENOTDIR`), so only [#real] gives it a meaning.
+    String LINK_PREFIX = "/dev/null/";
+
+    /// The real path of a name with too many symbolic links. Every system call fails on it with
+    /// `ELOOP`, because Linux follows at most 40.
+    String LOOP = "/proc/self/root".repeat(41) + LINK_PREFIX + "loop";
+
+    /// Returns the real path of a file, after following all symbolic links.
+    ///
+    /// @param name the program's path; a relative one starts at the root
+    String real(String name);
+
+    /// Returns the real path of a directory entry: as [#real], but a final link is not followed.
+    String entry(String name);
+
+    /// Translates a real path back to the path that the program sees.
+    String seen(String real);
+
+    /// Whether the program may change the file at a real path. Its class path and the JDK are
+    /// read-only.
+    boolean isOwn(String real);
+
+    /// The program is about to create a symbolic link.
+    void expectLinks();
+
+    /// Whether the program may open a real file for writing.
+    default boolean isWritable(String real) {
+        return switch (real) {
+            case NULL_DEVICE, ZERO_DEVICE, RANDOM_DEVICE, OUT_DEVICE, ERROR_DEVICE -> true;
+            default -> isOwn(real);
+        };
+    }
+
+    /// The target of a symbolic link as the program gave it.
+    static String target(String stored) {
+        return stored.startsWith(LINK_PREFIX) ? stored.substring(LINK_PREFIX.length()) : stored;
+    }
+}

@@ -1,0 +1,72 @@
+package io.faultline.model.runtime.patch;
+
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeTransform;
+import java.lang.classfile.Label;
+import java.lang.classfile.TypeKind;
+import java.lang.classfile.instruction.ReturnInstruction;
+import java.util.function.Consumer;
+
+/// A bytecode transform that wraps the body of a method in entry and exit hooks: `value = enter();
+/// try { … } finally { exit(value); }`.
+final class EntryExitTransform implements CodeTransform {
+
+    private final TypeKind kind;
+    private final Consumer<CodeBuilder> enter;
+    private final Consumer<CodeBuilder> exit;
+    private final Consumer<CodeBuilder> thrown;
+    private int slot;
+    private Label begin;
+
+    private EntryExitTransform(
+            TypeKind kind,
+            Consumer<CodeBuilder> enter,
+            Consumer<CodeBuilder> exit,
+            Consumer<CodeBuilder> thrown) {
+        this.thrown = thrown;
+        this.kind = kind;
+        this.enter = enter;
+        this.exit = exit;
+    }
+
+    /// @param enter leaves a value of the kind on the stack
+    /// @param exit takes that value from the stack
+    static CodeTransform of(
+            TypeKind kind, Consumer<CodeBuilder> enter, Consumer<CodeBuilder> exit) {
+        return of(kind, enter, exit, _ -> {});
+    }
+
+    /// @param thrown precedes the exit after an exception, which it finds and leaves on the stack
+    static CodeTransform of(
+            TypeKind kind,
+            Consumer<CodeBuilder> enter,
+            Consumer<CodeBuilder> exit,
+            Consumer<CodeBuilder> thrown) {
+        return CodeTransform.ofStateful(() -> new EntryExitTransform(kind, enter, exit, thrown));
+    }
+
+    @Override
+    public void atStart(CodeBuilder to) {
+        slot = to.allocateLocal(kind);
+        enter.accept(to);
+        begin = to.storeLocal(kind, slot).newBoundLabel();
+    }
+
+    @Override
+    public void accept(CodeBuilder to, CodeElement element) {
+        if (element instanceof ReturnInstruction) {
+            exit.accept(to.loadLocal(kind, slot));
+        }
+        to.with(element);
+    }
+
+    @Override
+    public void atEnd(CodeBuilder to) {
+        var end = to.newBoundLabel();
+        to.exceptionCatchAll(begin, end, end);
+        thrown.accept(to);
+        exit.accept(to.loadLocal(kind, slot));
+        to.athrow();
+    }
+}

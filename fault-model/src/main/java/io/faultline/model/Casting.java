@@ -1,8 +1,0 @@
-package io.faultline.model;
-
-/// Looks up whether a simulated program currently has a named role, such as leader.
-public interface Casting {
-
-    /// Whether the named program has the role now.
-    boolean isPlayed(String role, String program);
-}

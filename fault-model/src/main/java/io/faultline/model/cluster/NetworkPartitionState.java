@@ -1,0 +1,41 @@
+package io.faultline.model.cluster;
+
+import io.faultline.kernel.SimTime;
+
+import java.util.List;
+
+/// A snapshot of how network partitions divide the nodes, valid from one instant until the next
+/// snapshot.
+///
+/// @param sides the groups of nodes that all cuts treat alike; one group if the network is whole
+/// @param closed the blocked directions between sides
+public record NetworkPartitionState(SimTime since, List<List<NodeId>> sides, List<Way> closed) {
+
+    /// A direction from one side to another, by their indexes.
+    public record Way(int from, int to) {}
+
+    public NetworkPartitionState {
+        sides = List.copyOf(sides);
+        closed = List.copyOf(closed);
+    }
+
+    /// Whether every node reaches every other one.
+    public boolean isWhole() {
+        return closed.isEmpty();
+    }
+
+    private boolean isLike(NetworkPartitionState other) {
+        return sides.equals(other.sides) && closed.equals(other.closed);
+    }
+
+    /// Appends this snapshot to a history if it differs from the last one. A snapshot that lasted
+    /// no time is dropped.
+    void addTo(List<NetworkPartitionState> before) {
+        if (!before.isEmpty() && before.getLast().since.equals(since)) {
+            before.removeLast();
+        }
+        if (before.isEmpty() ? !isWhole() : !isLike(before.getLast())) {
+            before.add(this);
+        }
+    }
+}

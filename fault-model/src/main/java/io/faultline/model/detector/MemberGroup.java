@@ -1,0 +1,66 @@
+package io.faultline.model.detector;
+
+import io.faultline.model.cluster.Node;
+import io.faultline.model.cluster.PartitionId;
+
+import java.util.List;
+
+/// The static membership of a gossip or SWIM group: the node of each member, and the shards that it
+/// represents. Members are numbered from 0. The last one runs on the coordinator's node and
+/// represents no shard.
+final class MemberGroup {
+
+    private final List<Seat> seats;
+    private final int[] members;
+
+    /// One member's node and shards.
+    ///
+    /// @param name its name in the trace
+    record Seat(String name, Node host, List<PartitionId> partitions) {}
+
+    /// @param partitions the total number of shards
+    MemberGroup(List<Seat> seats, int partitions) {
+        this.seats = List.copyOf(seats);
+        this.members = new int[partitions];
+        for (int member = 0; member < seats.size(); member++) {
+            for (var partition : seats.get(member).partitions()) {
+                members[partition.rank()] = member;
+            }
+        }
+    }
+
+    int size() {
+        return seats.size();
+    }
+
+    /// The total number of shards.
+    int partitions() {
+        return members.length;
+    }
+
+    Seat seat(int member) {
+        return seats.get(member);
+    }
+
+    /// The member that represents a shard.
+    int of(PartitionId partition) {
+        return members[partition.rank()];
+    }
+
+    /// Whether a shard is a member's first, whose start also starts the member.
+    boolean beginsWith(int member, PartitionId partition) {
+        var own = seats.get(member).partitions();
+        return !own.isEmpty() && own.getFirst().equals(partition);
+    }
+
+    /// Returns the shard with which a message between members is tagged: one of the receiver's, or
+    /// of the sender's if the receiver has none.
+    PartitionId about(int to, int from) {
+        for (int member : new int[] {to, from, seats.size() - 2}) {
+            if (!seats.get(member).partitions().isEmpty()) {
+                return seats.get(member).partitions().getFirst();
+            }
+        }
+        throw new IllegalStateException("a group without shards has no messages");
+    }
+}

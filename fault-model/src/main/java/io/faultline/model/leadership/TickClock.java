@@ -1,0 +1,37 @@
+package io.faultline.model.leadership;
+
+import io.faultline.model.cluster.Node;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/// A coarse clock for election timers that counts whole ticks, with a different phase on each node.
+/// Without a configured tick length it is exact to the nanosecond.
+///
+/// @param phase the time of the first tick, on the node's clock
+/// @param length the interval between ticks
+record TickClock(long phase, long length) {
+
+    static TickClock of(Node host, Optional<Duration> length) {
+        return length.map(it -> new TickClock(host.phase(it), it.toNanos()))
+                .orElse(new TickClock(0, 1));
+    }
+
+    /// Returns the time until a timer of the given duration, started now, expires on a tick.
+    long until(long span, long now) {
+        return whole(span) - Math.floorMod(now - phase, length);
+    }
+
+    /// Whether a duration has elapsed since `begin`, counted in ticks.
+    boolean isOver(long span, long begin, long now) {
+        return count(now) - count(begin) >= span / length;
+    }
+
+    private long whole(long span) {
+        return Math.max(1, span / length) * length;
+    }
+
+    private long count(long time) {
+        return Math.floorDiv(time - phase, length);
+    }
+}

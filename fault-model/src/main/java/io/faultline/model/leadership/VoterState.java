@@ -1,0 +1,52 @@
+package io.faultline.model.leadership;
+
+import io.faultline.model.cluster.NodeId;
+
+import java.util.Optional;
+
+/// The persistent election state of a member, as Raft's `currentTerm` and `votedFor`. Both survive
+/// a crash once they are stored.
+final class VoterState {
+
+    private long term;
+    private Optional<NodeId> vote = Optional.empty();
+
+    VoterState copy() {
+        var copy = new VoterState();
+        copy.term = term;
+        copy.vote = vote;
+        return copy;
+    }
+
+    long term() {
+        return term;
+    }
+
+    /// Advances to a term seen in a message, if it is newer, and clears the vote.
+    ///
+    /// @return whether the term was newer
+    boolean hear(long heard) {
+        if (heard <= term) {
+            return false;
+        }
+        term = heard;
+        vote = Optional.empty();
+        return true;
+    }
+
+    /// Starts the next term and votes for this member.
+    void stand(NodeId self) {
+        hear(term + 1);
+        vote = Optional.of(self);
+    }
+
+    /// Votes for a candidate, unless this term's vote has gone to another.
+    ///
+    /// @return whether the candidate has the vote
+    boolean voteFor(NodeId candidate) {
+        if (vote.isEmpty()) {
+            vote = Optional.of(candidate);
+        }
+        return vote.get().equals(candidate);
+    }
+}

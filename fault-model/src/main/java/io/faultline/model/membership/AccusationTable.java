@@ -1,0 +1,195 @@
+package io.faultline.model.membership;
+
+import io.faultline.model.membership.MembershipGossip.Accusation;
+import io.faultline.model.membership.MembershipGossip.Join;
+import io.faultline.model.membership.MembershipGossip.Note;
+import io.faultline.model.membership.MembershipGossip.Vote;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// One member's state in the Fireflies-style membership protocol: the accusations, rebuttals, join
+/// requests and votes that it has heard. From these it derives the next view change.
+///
+/// An accusation counts only if the accuser monitors the accused in the current view, on a ring
+/// that is not disabled. A rebuttal cancels the accusation, unless the next view is already
+/// installed.
+public final class AccusationTable {
+
+    private final MonitoringRings rings;
+    private final int committee;
+    private final Optional<Cut> cut;
+    private final Map<Integer, Long> notes = new HashMap<>(); // looked up, never iterated
+    private final Map<Integer, Long> disabled = new HashMap<>(); // looked up, never iterated
+    private final TreeMap<Integer, TreeMap<Integer, Accusation>> accused = new TreeMap<>();
+    private final TreeMap<Integer, Join> joining = new TreeMap<>();
+    private final TreeMap<Long, Map<Integer, ViewChange>> votes = new TreeMap<>();
+    private MembershipView view;
+
+    /// @param committee how many members vote on the next view
+    /// @param cut how many accusations remove a member; one if empty
+    public AccusationTable(
+            MonitoringRings rings, int committee, Optional<Cut> cut, MembershipView view) {
+        this.rings = rings;
+        this.committee = committee;
+        this.cut = cut;
+        this.view = view;
+    }
+
+    /// Applies a gossiped event.
+    ///
+    /// @return whether the event was new and should be forwarded
+    public boolean hear(MembershipGossip news) {
+        return switch (news) {
+            case Accusation accusation -> accuse(accusation);
+            case Note(var member, var number, var rings) -> {
+                if (!isNew(member, number)) {
+                    yield false;
+                }
+                notes.put(member, number);
+                disabled.put(member, rings);
+                accused.remove(member);
+                yield true;
+            }
+            case Join join -> {
+                if (!isNew(join.member(), join.note())) {
+                    yield false;
+                }
+                notes.put(join.member(), join.note());
+                accused.remove(join.member());
+                joining.put(join.member(), join);
+                yield true;
+            }
+            case Vote(var member, var number, var round, var change) ->
+                    number == view.number()
+                            && view.committee(committee).contains(member)
+                            && votes.computeIfAbsent(round, _ -> new HashMap<>())
+                                            .putIfAbsent(member, change)
+                                    == null;
+        };
+    }
+
+    private boolean isNew(int member, long note) {
+        return note > note(member);
+    }
+
+    private boolean accuse(Accusation said) {
+        int member = said.member();
+        boolean counts =
+                view.contains(member)
+                        && said.note() == note(member)
+                        && !isDisabled(member, said.ring())
+                        && rings.watched(said.ring(), said.by(), view) == member
+                        && view.contains(said.by());
+        boolean isKnown =
+                accusation(member, said.ring())
+                        .filter(before -> before.round() <= said.round())
+                        .isPresent();
+        if (!counts || isKnown) {
+            return false;
+        }
+        var all = accused.computeIfAbsent(member, _ -> new TreeMap<>());
+        if (cut.isEmpty()) {
+            all.clear();
+        }
+        all.put(said.ring(), said);
+        return true;
+    }
+
+    /// The sequence number of a member's latest note or join request.
+    public long note(int member) {
+        return notes.getOrDefault(member, 0L);
+    }
+
+    /// Whether a member cannot be accused on a ring.
+    public boolean isDisabled(int member, int ring) {
+        return (disabled.getOrDefault(member, 0L) >> ring & 1) != 0;
+    }
+
+    /// Whether a member has an accusation that it has not rebutted.
+    public boolean isAccused(int member) {
+        return accused.containsKey(member);
+    }
+
+    /// Whether a member has asked to join the next view.
+    public boolean isJoining(int member) {
+        return joining.containsKey(member);
+    }
+
+    /// The open accusation against a member on a ring; on any ring if one accusation suffices.
+    public Optional<Accusation> accusation(int member, int ring) {
+        var all = accused.get(member);
+        if (all == null) {
+            return Optional.empty();
+        }
+        return cut.isPresent()
+                ? Optional.ofNullable(all.get(ring))
+                : Optional.of(all.firstEntry().getValue());
+    }
+
+    /// The members whose accusations have gone unrebutted for `rebuttal` rounds.
+    public List<Integer> lost(long round, int rebuttal) {
+        if (accused.isEmpty()) {
+            return List.of();
+        }
+        var lost = new TreeMap<Integer, Integer>();
+        accused.forEach((member, all) -> {
+            boolean isOver =
+                    all.values().stream().anyMatch(said -> said.round() + rebuttal <= round);
+            if (isOver) {
+                lost.put(member, all.size());
+            }
+        });
+        return cut.map(it -> it.leaving(lost)).orElse(List.copyOf(lost.keySet()));
+    }
+
+    /// The view change that this member proposes: remove the members with expired accusations, and
+    /// add those that asked to join.
+    public ViewChange wanted(long round, int rebuttal) {
+        if (accused.isEmpty() && joining.isEmpty()) {
+            return ViewChange.NONE;
+        }
+        return new ViewChange(lost(round, rebuttal), List.copyOf(joining.values()));
+    }
+
+    /// The change for which a committee majority voted in one round, at least `finalise` rounds
+    /// ago.
+    public Optional<ViewChange> decided(long round, int finalise) {
+        int needed = view.committee(committee).size() / 2 + 1;
+        for (var ballot : votes.headMap(round - finalise, true).values()) {
+            var counts = new HashMap<ViewChange, Integer>(); // looked up, never iterated
+            for (var change : ballot.values()) {
+                if (counts.merge(change, 1, Integer::sum) >= needed) {
+                    return Optional.of(change);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// Moves to a new view, and drops the state that the view makes obsolete.
+    public void follow(MembershipView next) {
+        view = next;
+        votes.clear();
+        disabled.clear();
+        accused.keySet().removeIf(member -> !next.contains(member));
+        for (var joiner : next.change().joined()) {
+            notes.merge(joiner.member(), joiner.note(), Math::max);
+        }
+        joining.values()
+                .removeIf(join ->
+                        next.contains(join.member()) && next.change().joined().contains(join));
+    }
+
+    /// Clears everything but the view, after a crash.
+    public void forget() {
+        notes.clear();
+        accused.clear();
+        joining.clear();
+        votes.clear();
+        disabled.clear();
+    }
+}

@@ -1,0 +1,140 @@
+package io.faultline.model.migration;
+
+import io.faultline.model.cluster.Bucket;
+import io.faultline.model.cluster.BucketCopyCounter;
+import io.faultline.model.cluster.PartitionId;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// The durable state of one shard's [Holder]: its copies of buckets, and its records of incoming
+/// and outgoing migrations. It survives a crash.
+final class MigrationStore {
+
+    private final PartitionId id;
+    private final BucketCopyCounter copies;
+    private final SortedMap<Integer, Bucket> stored = new TreeMap<>();
+    private final Map<Integer, Long> epochs = new HashMap<>(); // never iterated
+    private final Map<Integer, Gift> gifts = new HashMap<>(); // never iterated
+
+    /// The prepared incoming migrations, by bucket.
+    final SortedMap<Integer, PreparedMigration> pledges = new TreeMap<>();
+
+    /// The outgoing migrations, by proposal number.
+    final SortedMap<Long, BucketHandover> handovers = new TreeMap<>();
+
+    /// The last completed migration of a bucket, kept to recognise duplicate requests.
+    private record Gift(PartitionId to, long at) {}
+
+    MigrationStore(PartitionId id, List<Bucket> buckets, BucketCopyCounter copies) {
+        this.id = id;
+        this.copies = copies;
+        buckets.forEach(this::store);
+    }
+
+    /// Stores a committed version of a bucket.
+    void store(Bucket bucket) {
+        if (!hasCopy(bucket.id())) {
+            copies.add(bucket.id());
+        }
+        stored.put(bucket.id(), bucket);
+        epochs.put(bucket.id(), bucket.epoch());
+    }
+
+    /// Stores the copy of a bucket for a prepared migration.
+    ///
+    /// @return whether the shard had no copy before
+    boolean promise(PreparedMigration pledge) {
+        int bucket = pledge.proposal.bucket().id();
+        boolean isNew = !hasCopy(bucket);
+        if (isNew) {
+            copies.add(bucket);
+        }
+        pledges.put(bucket, pledge);
+        return isNew;
+    }
+
+    /// Removes a prepared migration, and the copy if it was kept only for that migration.
+    void release(PreparedMigration pledge) {
+        pledge.forgetTimer();
+        int bucket = pledge.proposal.bucket().id();
+        pledges.remove(bucket);
+        if (!hasCopy(bucket)) {
+            copies.remove(bucket);
+        }
+    }
+
+    /// Completes an outgoing migration. The stored bucket is unchanged if it has since come back.
+    ///
+    /// @param at the time on the node's clock
+    void given(BucketHandover handover, long at) {
+        var bucket = handover.bucket();
+        handovers.remove(handover.proposal.number());
+        gifts.put(bucket.id(), new Gift(handover.to(), at));
+        if (isKnown(bucket)) {
+            return;
+        }
+        if (bucket.replicas().contains(id)) {
+            store(bucket);
+        } else {
+            stored.remove(bucket.id());
+            if (!hasCopy(bucket.id())) {
+                copies.remove(bucket.id());
+            }
+        }
+    }
+
+    /// Whether the bucket's last migration went to the given shard, less than `span` ago.
+    boolean hasGiven(int bucket, PartitionId to, long now, long span) {
+        var gift = gifts.get(bucket);
+        return gift != null && gift.to.equals(to) && now - gift.at < span;
+    }
+
+    Optional<Bucket> get(int bucket) {
+        return Optional.ofNullable(stored.get(bucket));
+    }
+
+    /// The buckets that the shard owns, by number, without those committed to another owner.
+    List<Bucket> owned() {
+        return stored.values().stream().filter(this::isOwn).toList();
+    }
+
+    private boolean isOwn(Bucket bucket) {
+        return bucket.owner().equals(id)
+                && handovers.values().stream()
+                        .noneMatch(handover ->
+                                handover.isCommitted
+                                        && handover.bucket().id() == bucket.id()
+                                        && handover.bucket().epoch() > bucket.epoch());
+    }
+
+    /// Whether a bucket has an outgoing migration in progress.
+    boolean isLocked(int bucket) {
+        return handovers.values().stream().anyMatch(it -> it.bucket().id() == bucket);
+    }
+
+    /// Whether this epoch of the bucket, or a later one, has already been stored.
+    boolean isKnown(Bucket decided) {
+        return epochs.getOrDefault(decided.id(), 0L) >= decided.epoch();
+    }
+
+    private boolean hasCopy(int bucket) {
+        return stored.containsKey(bucket) || pledges.containsKey(bucket);
+    }
+
+    /// Erases everything, when the disk is lost.
+    void clear() {
+        var all = new TreeMap<Integer, Object>(stored);
+        all.putAll(pledges);
+        stored.clear();
+        pledges.clear();
+        handovers.clear();
+        epochs.clear();
+        gifts.clear();
+        all.keySet().forEach(copies::remove);
+    }
+}

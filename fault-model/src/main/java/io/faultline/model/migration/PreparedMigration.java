@@ -1,0 +1,34 @@
+package io.faultline.model.migration;
+
+import io.faultline.kernel.Timer;
+import io.faultline.model.network.MigrationMessage.Proposal;
+
+import java.util.Optional;
+
+/// A participant's record of a bucket migration for which it has voted yes in two-phase commit. The
+/// migration is in doubt until the owner's decision arrives.
+final class PreparedMigration {
+
+    final Proposal proposal;
+    final long since;
+    Optional<Timer> inquiry = Optional.empty();
+
+    /// @param since the time of the vote, in nanoseconds of virtual time
+    PreparedMigration(Proposal proposal, long since) {
+        this.proposal = proposal;
+        this.since = since;
+    }
+
+    /// Whether the owner has made a newer proposal for the same epoch, which implies that this one
+    /// was aborted. A proposal for a later epoch implies nothing: this one may have committed.
+    boolean isOvertakenBy(Proposal other) {
+        return other.owner().equals(proposal.owner())
+                && other.bucket().epoch() == proposal.bucket().epoch()
+                && other.number() > proposal.number();
+    }
+
+    void forgetTimer() {
+        inquiry.ifPresent(Timer::cancel);
+        inquiry = Optional.empty();
+    }
+}

@@ -1,0 +1,29 @@
+package io.faultline.model.peer;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// One peer's record of when other peers were caught cheating. A peer with too many recent strikes
+/// is excluded.
+final class OffenceCounter {
+
+    private final Map<Integer, List<Long>> times = new HashMap<>(); // never iterated but to forget
+
+    /// Records a strike, and returns the accused peer's total.
+    int add(int accused, long now) {
+        var those = times.computeIfAbsent(accused, _ -> new ArrayList<>());
+        those.add(now);
+        return those.size();
+    }
+
+    /// Drops the strikes older than the given time.
+    void forget(long before) {
+        times.values().forEach(those -> those.removeIf(time -> time < before));
+    }
+
+    void clear() {
+        times.clear();
+    }
+}

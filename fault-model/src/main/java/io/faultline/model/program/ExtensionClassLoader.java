@@ -1,0 +1,36 @@
+package io.faultline.model.program;
+
+import io.faultline.model.runtime.ProgramLoader;
+
+import java.io.IOException;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.security.CodeSource;
+import java.security.cert.Certificate;
+import java.util.List;
+
+/// Loads users' extension classes from jars and directories, and instruments them with
+/// [StrayThreadDetector] to detect stray threads. A [Program] runs with separate copies that its
+/// machine loads.
+public class ExtensionClassLoader extends URLClassLoader {
+
+    /// @param places jars and directories
+    public ExtensionClassLoader(List<Path> places, ClassLoader parent) {
+        super(ProgramLoader.urls(places), parent);
+    }
+
+    @Override
+    protected Class<?> findClass(String name) throws ClassNotFoundException {
+        var place = findResource(name.replace('.', '/') + ".class");
+        if (place == null) {
+            throw new ClassNotFoundException(name);
+        }
+        try (var in = place.openStream()) {
+            var bytes = StrayThreadDetector.over(in.readAllBytes(), this);
+            var source = new CodeSource(place, (Certificate[]) null);
+            return defineClass(name, bytes, 0, bytes.length, source);
+        } catch (IOException e) {
+            throw new ClassNotFoundException(name, e);
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package io.faultline.model.recovery;
+
+import io.faultline.kernel.entity.Kronos;
+import io.faultline.model.cluster.PartitionId;
+import io.faultline.model.recovery.Failover.Fencing;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// The coordinator's bookkeeping for the [Failover] strategy: when each shard was promoted, which
+/// failed shards are fenced, and which were replaced without fencing and may still be serving.
+final class FailoverTracker {
+
+    private final Optional<Failover> rules;
+    private final Map<PartitionId, Long> promoted = new HashMap<>(); // never iterated
+    private final Set<PartitionId> fenced = new HashSet<>(); // never iterated
+    private final Set<PartitionId> forgotten = new HashSet<>(); // never iterated
+
+    FailoverTracker(RecoverySettings settings) {
+        this.rules = settings.strategy().failover();
+    }
+
+    /// Whether takeovers are permanent, which is the case under the failover strategy.
+    boolean areFinal() {
+        return rules.isPresent();
+    }
+
+    /// Whether a recovery completes without waiting for the failed shard to return.
+    boolean areCompleteWithout() {
+        return rules.filter(failover -> !failover.awaitsReturn()).isPresent();
+    }
+
+    /// Fences a failed shard, if epoch fencing is configured.
+    void failed(PartitionId partition) {
+        if (fencing(Fencing.EPOCH)) {
+            fenced.add(partition);
+        }
+    }
+
+    private boolean fencing(Fencing kind) {
+        return rules.map(Failover::fencing).filter(kind::equals).isPresent();
+    }
+
+    /// Records that one shard has taken over from another.
+    void promoted(PartitionId heir, PartitionId from) {
+        if (rules.isPresent()) {
+            promoted.put(heir, Kronos.currentTime());
+        }
+        if (fencing(Fencing.NONE)) {
+            forgotten.add(from);
+        }
+    }
+
+    /// Whether a shard must serve nothing, not even its own buckets.
+    boolean isFenced(PartitionId partition) {
+        return fenced.contains(partition);
+    }
+
+    /// Whether a shard was replaced without fencing, and is sent no more assignments.
+    boolean isForgotten(PartitionId partition) {
+        return forgotten.contains(partition);
+    }
+
+    /// Lifts the fence of a shard that is healthy again.
+    ///
+    /// @return whether it was fenced
+    boolean returned(PartitionId partition) {
+        return fenced.remove(partition);
+    }
+
+    /// Readmits a shard whose node has restarted.
+    ///
+    /// @return whether it had been replaced without fencing
+    boolean joined(PartitionId partition) {
+        return forgotten.remove(partition);
+    }
+
+    /// The nanoseconds until another shard may take over from this one.
+    long cooldown(PartitionId partition) {
+        var since = promoted.get(partition);
+        return since == null
+                ? 0
+                : Math.max(
+                        0, since + rules.orElseThrow().cooldown().toNanos() - Kronos.currentTime());
+    }
+}

@@ -1,0 +1,112 @@
+package io.faultline.model.recovery;
+
+import io.faultline.model.bucket.BucketMap;
+import io.faultline.model.cluster.Bucket;
+import io.faultline.model.cluster.PartitionId;
+import io.faultline.model.recovery.BucketCopies.Copy;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/// The coordinator's re-replication of buckets. A lost replica is rebuilt on its former shard if
+/// that shard returns within a grace period, and otherwise on another shard.
+final class ReplicaRebuilder {
+
+    private final BucketMap map;
+    private final BucketCopies copies;
+    private final Predicate<PartitionId> healthy;
+    private final Duration rebuildAfter;
+    private final Deadlines deadlines;
+
+    // The replicas that each failed shard held, and the buckets that may be rebuilt anywhere.
+    private final Map<PartitionId, SortedSet<Integer>> lost = new TreeMap<>();
+    private final SortedSet<Integer> due = new TreeSet<>();
+
+    /// @param healthy whether the coordinator considers a shard healthy
+    /// @param rebuildAfter how long to wait for the shard that held a replica
+    ReplicaRebuilder(
+            BucketMap map,
+            BucketCopies copies,
+            Predicate<PartitionId> healthy,
+            Duration rebuildAfter,
+            int partitions,
+            CoordinatorContext context) {
+        this.map = map;
+        this.copies = copies;
+        this.healthy = healthy;
+        this.rebuildAfter = rebuildAfter;
+        this.deadlines = new Deadlines(context, partitions, "rebuild", this::waitNoLonger);
+    }
+
+    /// Takes over the replicas that the previous coordinator had yet to rebuild. The grace periods
+    /// and the transfers in progress start again.
+    void inherit(ReplicaRebuilder before) {
+        before.lost.forEach(
+                (partition, ids) -> lost(partition, ids.stream().map(map::get).toList()));
+        before.copies.replicas().forEach(copy -> lost(copy.to, List.of(map.get(copy.bucket))));
+        due.addAll(before.due);
+    }
+
+    /// Records that a shard's replicas are no longer valid, and starts its grace period.
+    void lost(PartitionId partition, List<Bucket> buckets) {
+        if (!buckets.isEmpty()) {
+            var all = lost.computeIfAbsent(partition, _ -> new TreeSet<>());
+            buckets.forEach(bucket -> all.add(bucket.id()));
+            deadlines.cancel(partition);
+            deadlines.start(partition, rebuildAfter.toNanos());
+        }
+    }
+
+    private void waitNoLonger(PartitionId partition) {
+        due.addAll(lost.remove(partition));
+        rebuild();
+    }
+
+    /// Rebuilds on a returned shard those of its replicas that are still missing.
+    void returned(PartitionId partition) {
+        deadlines.cancel(partition);
+        var had = lost.remove(partition);
+        if (had != null) {
+            for (int bucket : had) {
+                if (isMissing(bucket) && map.get(bucket).parties().noneMatch(partition::equals)) {
+                    order(bucket, partition);
+                } else {
+                    due.add(bucket);
+                }
+            }
+        }
+    }
+
+    /// Rebuilds the replicas whose grace period has ended, where a suitable shard is available.
+    void rebuild() {
+        due.removeIf(bucket -> map.missing(bucket) <= 0);
+        for (int bucket : due) {
+            var site = site(bucket);
+            while (isMissing(bucket) && site.isPresent()) {
+                order(bucket, site.get());
+                site = site(bucket);
+            }
+        }
+    }
+
+    private Optional<PartitionId> site(int bucket) {
+        return map.site(map.get(bucket), copies.receivers(bucket), healthy);
+    }
+
+    /// Whether a bucket needs, and can get, more replicas than are being transferred.
+    private boolean isMissing(int bucket) {
+        return healthy.test(map.get(bucket).owner())
+                && !map.isBare(bucket)
+                && map.missing(bucket) > copies.receivers(bucket).size();
+    }
+
+    private void order(int bucket, PartitionId to) {
+        copies.order(new Copy(bucket, to, Optional.empty()));
+    }
+}

@@ -1,0 +1,149 @@
+package io.faultline.model.replication;
+
+import io.faultline.kernel.random.RandomStream;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Chooses the shards, by rank, that hold each key's replicas: consecutive, random or from
+/// copysets. No two replicas share a node, and replicas are spread over failure domains as evenly
+/// as possible.
+final class ReplicaPlacer {
+
+    private final int[] nodes;
+    private final String[] domains;
+    private final long domainCount;
+    private final int factor;
+    private final int permutations;
+
+    /// @param nodes the node of each shard
+    /// @param domains the failure domain of each shard; all equal if domains do not matter
+    /// @param factor the replication factor
+    /// @param permutations how many times the shards are divided into copysets
+    ReplicaPlacer(int[] nodes, String[] domains, int factor, int permutations) {
+        this.nodes = nodes;
+        this.domains = domains;
+        this.domainCount = Stream.of(domains).distinct().count();
+        this.factor = factor;
+        this.permutations = permutations;
+    }
+
+    /// Returns the shards that hold each key's replicas.
+    ///
+    /// @param chance unused if keys are placed in order
+    List<int[]> place(int keys, Placement placement, RandomStream chance) {
+        return switch (placement) {
+            case IN_ORDER ->
+                    IntStream.range(0, keys)
+                            .mapToObj(key -> pick(nodes.length, i -> (key + i) % nodes.length))
+                            .toList();
+            case RANDOM -> {
+                var deck = new Deck(chance);
+                yield IntStream.range(0, keys)
+                        .mapToObj(_ -> pick(nodes.length, deck.shuffled()))
+                        .toList();
+            }
+            case COPYSETS -> {
+                var sets =
+                        IntStream.range(0, permutations)
+                                .boxed()
+                                .flatMap(_ -> copysets(chance).stream())
+                                .toList();
+                yield IntStream.range(0, keys)
+                        .mapToObj(key -> sets.get(key % sets.size()))
+                        .toList();
+            }
+        };
+    }
+
+    /// Divides the shards into copysets. Leftover shards are in none.
+    private List<int[]> copysets(RandomStream chance) {
+        var order = new Deck(chance).shuffled();
+        var left = new ArrayList<>(IntStream.range(0, nodes.length).map(order).boxed().toList());
+        var sets = new ArrayList<int[]>();
+        while (left.size() >= factor) {
+            if (domainCount > 1) {
+                fullestFirst(left);
+            }
+            var set = pick(left.size(), left::get);
+            if (set.length < factor) {
+                break;
+            }
+            IntStream.of(set).forEach(rank -> left.remove(Integer.valueOf(rank)));
+            sets.add(set);
+        }
+        return sets;
+    }
+
+    /// Sorts the domains with the most remaining shards first, so the last sets can be spread too.
+    private void fullestFirst(List<Integer> ranks) {
+        var sizes = new HashMap<String, Integer>(); // never iterated
+        ranks.forEach(rank -> sizes.merge(domains[rank], 1, Integer::sum));
+        ranks.sort(Comparator.comparingInt(rank -> -sizes.get(domains[rank])));
+    }
+
+    /// Greedily picks candidates, each time the first whose domain has the fewest picks so far.
+    private int[] pick(int candidates, IntUnaryOperator candidate) {
+        var chosen = new int[factor];
+        for (int size = 0; size < factor; size++) {
+            long fewest = Long.MAX_VALUE;
+            for (int i = 0; i < candidates && fewest > size / domainCount; i++) {
+                int rank = candidate.applyAsInt(i);
+                long neighbours = neighbours(rank, chosen, size);
+                if (neighbours < fewest) {
+                    fewest = neighbours;
+                    chosen[size] = rank;
+                }
+            }
+            if (fewest == Long.MAX_VALUE) {
+                return IntStream.of(chosen).limit(size).toArray();
+            }
+        }
+        return chosen;
+    }
+
+    /// The number of chosen shards in a shard's domain; the maximum value if one is on its node.
+    private long neighbours(int rank, int[] chosen, int size) {
+        long count = 0;
+        for (int i = 0; i < size; i++) {
+            if (nodes[chosen[i]] == nodes[rank]) {
+                return Long.MAX_VALUE;
+            }
+            count += domains[chosen[i]].equals(domains[rank]) ? 1 : 0;
+        }
+        return count;
+    }
+
+    /// A lazy Fisher-Yates shuffle of all ranks.
+    private final class Deck {
+        private final int[] ranks = IntStream.range(0, nodes.length).toArray();
+        private final RandomStream chance;
+        private int drawn;
+
+        Deck(RandomStream chance) {
+            this.chance = chance;
+        }
+
+        /// Starts a new permutation, independent of the last.
+        IntUnaryOperator shuffled() {
+            drawn = 0;
+            return this::at;
+        }
+
+        private int at(int i) {
+            while (drawn <= i) {
+                int other = drawn + chance.nextInt(ranks.length - drawn);
+                int rank = ranks[other];
+                ranks[other] = ranks[drawn];
+                ranks[drawn] = rank;
+                drawn++;
+            }
+            return ranks[i];
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package io.faultline.model.runtime.disk;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.model.runtime.disk.DiskLoss.ByteRange;
+import io.faultline.model.runtime.disk.DiskLoss.Change;
+import io.faultline.model.runtime.disk.DiskLoss.LostPages;
+import io.faultline.model.runtime.disk.DiskLoss.LostResize;
+import io.faultline.model.runtime.disk.DiskLoss.LostWrite;
+
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+
+/// Builds the list of changes that one simulated power failure discards, for the [DiskLoss] report.
+/// The list is bounded: for a file with many losses, it keeps the first and the last.
+final class DiskLossCollector {
+
+    /// How many bytes of a write are quoted.
+    static final int QUOTED = 64;
+
+    /// The files of a host share this many places in the list.
+    private static final int LISTED = 2_000;
+
+    private final List<Change> changes = new ArrayList<>();
+    private final int perFile;
+    private long omitted;
+
+    /// @param files how many files have unsynced changes
+    DiskLossCollector(int files) {
+        perFile = Math.max(2, LISTED / Math.max(1, files));
+    }
+
+    /// Adds what one file has lost; of a long list, the first and the last changes.
+    void add(String file, List<FileRollback.Loss> losses) {
+        var all = new ArrayList<Change>();
+        for (var loss : losses) {
+            var change = loss.change();
+            var time = new SimTime(change.time());
+            switch (change.kind()) {
+                case RESIZE -> all.add(new LostResize(file, time, change.size(), change.from()));
+                case WRITE -> all.add(write(file, time, loss));
+                case STORES ->
+                        loss.lost().forEach(it -> addPages(all, file, it, loss.syncFailed()));
+            }
+        }
+        if (all.size() > perFile) {
+            omitted += all.size() - perFile;
+            all.subList(perFile / 2, all.size() - (perFile - perFile / 2)).clear();
+        }
+        changes.addAll(all);
+    }
+
+    private static LostWrite write(String file, SimTime time, FileRollback.Loss loss) {
+        var change = loss.change();
+        long length = change.to() - change.from();
+        return new LostWrite(
+                file,
+                time,
+                change.from(),
+                length,
+                loss.lost(),
+                loss.filler(),
+                loss.syncFailed(),
+                quoted(change.head(), length));
+    }
+
+    private static void addPages(List<Change> all, String file, ByteRange lost, boolean failed) {
+        long from = lost.offset();
+        if (!all.isEmpty()
+                && all.getLast() instanceof LostPages last
+                && last.offset() + last.length() == from
+                && last.syncFailed() == failed) {
+            from = last.offset();
+            all.removeLast();
+        }
+        all.add(new LostPages(file, from, lost.end() - from, failed));
+    }
+
+    void addDirectoryEntries(List<Change> entries) {
+        changes.addAll(0, entries.subList(0, Math.min(entries.size(), LISTED)));
+        omitted += Math.max(0, entries.size() - LISTED);
+    }
+
+    List<Change> changes() {
+        return changes;
+    }
+
+    long omitted() {
+        return omitted;
+    }
+
+    /// @param length of the whole write
+    private static String quoted(byte[] bytes, long length) {
+        var text = new StringBuilder();
+        for (byte b : bytes) {
+            switch (b) {
+                case '\n' -> text.append("\\n");
+                case '\\' -> text.append("\\\\");
+                default ->
+                        text.append(
+                                b >= ' ' && b <= '~'
+                                        ? Character.toString(b)
+                                        : "\\x" + HexFormat.of().toHexDigits(b));
+            }
+        }
+        return text + (length > bytes.length ? "..." : "");
+    }
+}

@@ -1,0 +1,129 @@
+package io.faultline.model.runtime.net;
+
+import io.faultline.jdk.Address;
+import io.faultline.model.runtime.net.SocketOptionValues.Option;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntPredicate;
+
+/// The table of bound TCP or UDP ports on one simulated host. It allocates ephemeral ports, and
+/// applies Linux's rules for `SO_REUSEADDR` and `SO_REUSEPORT`.
+final class PortTable {
+
+    /// The result when no port is free.
+    static final int NONE = 0;
+
+    /// The ephemeral port range: Linux's `ip_local_port_range`.
+    private static final int FIRST = 32_768;
+
+    private static final int COUNT = 28_232;
+
+    private final Map<Integer, List<Holder>> holders = new HashMap<>(); // looked up, never iterated
+    private int next;
+
+    /// A socket, listener or connection that occupies a port.
+    interface Holder {
+
+        /// The bound address.
+        Address local();
+
+        SocketOptionValues options();
+
+        /// Whether it can share its port with other holders that also set `SO_REUSEADDR`.
+        default boolean shares() {
+            return options().has(Option.SO_REUSEADDR);
+        }
+
+        /// Whether it splits the traffic of its port with other holders (`SO_REUSEPORT`).
+        default boolean balances() {
+            return options().has(Option.SO_REUSEPORT);
+        }
+
+        /// Whether it listens for connections, in which case `SO_REUSEADDR` does not share its
+        /// port.
+        default boolean listens() {
+            return false;
+        }
+
+        /// Whether outgoing connections must avoid its port.
+        default boolean reserves() {
+            return true;
+        }
+    }
+
+    /// @param start the offset of the first ephemeral port to allocate
+    PortTable(int start) {
+        this.next = Math.floorMod(start, COUNT);
+    }
+
+    /// Whether a holder may bind a port.
+    boolean isFree(int port, Holder wantedBy) {
+        for (var holder : holders.getOrDefault(port, List.of())) {
+            if (holder != wantedBy
+                    && overlap(holder.local().host(), wantedBy.local().host())
+                    && !(holder.shares() && wantedBy.shares() && !holder.listens())
+                    && !(holder.balances() && wantedBy.balances())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /// Returns the holder that gets a peer's traffic: `found` itself, or with `SO_REUSEPORT` any
+    /// candidate on the same address, but always the same one for this peer.
+    static <H extends Holder> H balance(H found, List<H> candidates, int host, int port) {
+        if (!found.balances()) {
+            return found;
+        }
+        var group =
+                candidates.stream()
+                        .filter(it -> it.balances() && it.local().equals(found.local()))
+                        .toList();
+        return group.get(Math.floorMod(host + port, group.size()));
+    }
+
+    private static boolean overlap(int one, int other) {
+        return one == other || one == Address.ANY || other == Address.ANY;
+    }
+
+    boolean isUnused(int port) {
+        return !holders.containsKey(port);
+    }
+
+    /// Whether a port is unused, or used only by connections.
+    boolean isForConnections(int port) {
+        return holders.getOrDefault(port, List.of()).stream().noneMatch(Holder::reserves);
+    }
+
+    /// Allocates the next ephemeral port.
+    ///
+    /// @param suits whether a port is acceptable
+    int choose(IntPredicate suits) {
+        for (int tried = 0; tried < COUNT; tried++) {
+            int port = FIRST + next;
+            next = (next + 1) % COUNT;
+            if (suits.test(port)) {
+                return port;
+            }
+        }
+        return NONE;
+    }
+
+    void take(int port, Holder by) {
+        holders.computeIfAbsent(port, _ -> new ArrayList<>(1)).add(by);
+    }
+
+    void release(int port, Holder by) {
+        var those = holders.get(port);
+        if (those != null && those.remove(by) && those.isEmpty()) {
+            holders.remove(port);
+        }
+    }
+
+    void clear() {
+        holders.clear();
+    }
+}

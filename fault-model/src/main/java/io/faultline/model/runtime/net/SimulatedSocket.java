@@ -1,0 +1,38 @@
+package io.faultline.model.runtime.net;
+
+import io.faultline.jdk.SocketCalls;
+
+/// The base class of simulated TCP and UDP sockets. It holds the socket options, and the callback
+/// that notifies the program when readiness may have changed.
+abstract sealed class SimulatedSocket implements SocketCalls permits TcpSocket, UdpSocket {
+
+    private final SocketOptionValues options;
+    private Runnable changed = () -> {};
+
+    SimulatedSocket(SocketOptionValues options) {
+        this.options = options;
+    }
+
+    @Override
+    public void watch(Runnable changed) {
+        this.changed = changed;
+    }
+
+    void changed() {
+        changed.run();
+    }
+
+    @Override
+    public int option(int level, int option) {
+        return options.get(level, option);
+    }
+
+    @Override
+    public int setOption(int level, int option, int value) {
+        return options.set(level, option, value);
+    }
+
+    public final SocketOptionValues options() {
+        return options;
+    }
+}

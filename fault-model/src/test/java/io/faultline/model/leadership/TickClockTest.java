@@ -1,0 +1,29 @@
+package io.faultline.model.leadership;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// A span of ten ticks is over at the tenth tick, wherever between two ticks it began.
+class TickClockTest {
+
+    private static final TickClock EACH_HUNDRED = new TickClock(30, 100);
+    private static final TickClock EXACT = new TickClock(0, 1);
+
+    @ParameterizedTest
+    @CsvSource({"30,1000", "31,999", "129,901", "130,1000"})
+    void aSpanEndsWithATick(long now, long until) {
+        assertThat(EACH_HUNDRED.until(1000, now)).isEqualTo(until);
+        assertThat(EACH_HUNDRED.isOver(1000, now, now + until)).isTrue();
+        assertThat(EACH_HUNDRED.isOver(1000, now, now + until - 1)).isFalse();
+    }
+
+    @Test
+    void withoutTicksItEndsAtTheExactTime() {
+        assertThat(EXACT.until(1000, 31)).isEqualTo(1000);
+        assertThat(EXACT.isOver(1000, 31, 1030)).isFalse();
+        assertThat(EXACT.isOver(1000, 31, 1031)).isTrue();
+    }
+}

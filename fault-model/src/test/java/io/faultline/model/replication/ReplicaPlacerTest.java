@@ -1,0 +1,198 @@
+package io.faultline.model.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.faultline.kernel.junit.Proportion;
+import io.faultline.kernel.junit.Verdict;
+import io.faultline.kernel.random.RandomStream;
+import io.faultline.kernel.random.RandomStreams;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/// Where replicas are, and what is lost with them if nodes are lost together. The figures are those
+/// of Cidon et al., "Copysets: Reducing the Frequency of Data Loss in Cloud Storage" (USENIX ATC
+/// 2013): of 5000 nodes, 50 are lost.
+@Tag("precision")
+class ReplicaPlacerTest {
+
+    private static final boolean PRECISE = Boolean.getBoolean("validation");
+
+    private static RandomStream chance(String name) {
+        return new RandomStreams(5).stream(name);
+    }
+
+    private static ReplicaPlacer sites(int partitions, int domains) {
+        return sites(partitions, domains, 1);
+    }
+
+    private static ReplicaPlacer sites(int partitions, int domains, int permutations) {
+        return new ReplicaPlacer(
+                IntStream.range(0, partitions).toArray(),
+                IntStream.range(0, partitions)
+                        .mapToObj(rank -> "r" + rank * domains / partitions)
+                        .toArray(String[]::new),
+                3,
+                permutations);
+    }
+
+    @ParameterizedTest
+    @EnumSource(Placement.class)
+    void replicasAreApartAsFarAsCanBe(Placement placement) {
+        assertThat(sites(12, 4).place(50, placement, chance("placement")))
+                .allSatisfy(ranks ->
+                        assertThat(IntStream.of(ranks).map(rank -> rank / 3).distinct().count())
+                                .isEqualTo(3));
+        assertThat(sites(12, 2).place(50, placement, chance("placement")))
+                .allSatisfy(ranks ->
+                        assertThat(IntStream.of(ranks).map(rank -> rank / 6).distinct().count())
+                                .isEqualTo(2));
+    }
+
+    @Test
+    void inOrderTheFirstKeyIsWithTheLowestRanks() {
+        assertThat(sites(5, 1).place(4, Placement.IN_ORDER, chance("placement")))
+                .containsExactly(
+                        new int[] {0, 1, 2},
+                        new int[] {1, 2, 3},
+                        new int[] {2, 3, 4},
+                        new int[] {3, 4, 0});
+    }
+
+    @Test
+    void copysetsAreAsFewAsCanBe() {
+        var sets = sites(120, 1).place(1000, Placement.COPYSETS, chance("placement"));
+        assertThat(sets.stream().map(Arrays::toString).distinct()).hasSize(40);
+        assertThat(sets.stream().flatMapToInt(IntStream::of).distinct()).hasSize(120);
+    }
+
+    /// Eight of 120 nodes are lost; 0.00797 by inclusion and exclusion. Of random placements the
+    /// same is true only if there are as few sets.
+    @Test
+    void fewSetsAreSeldomLostWhole() {
+        int trials = PRECISE ? 2_000_000 : 200_000;
+        var sets = sites(120, 1).place(40, Placement.COPYSETS, chance("placement"));
+        var lost = new Proportion(losses(sets, 120, 8, trials), trials);
+        assertThat(lost.judge(0.00797009, PRECISE ? 0.025 : 0.08)).isEqualTo(Verdict.AGREES);
+        var random = sites(120, 1).place(80, Placement.RANDOM, chance("placement"));
+        assertThat(new Proportion(losses(random, 120, 8, trials), trials).judge(0.00797009, 1))
+                .isEqualTo(Verdict.DISAGREES);
+    }
+
+    /// The closed form for several permutations: a set of one is lost independently of those of the
+    /// others, since each is drawn anew.
+    private static double chanceOfLoss(int nodes, int lost, int permutations) {
+        double none = 0;
+        for (int whole = 0; whole * 3 <= lost; whole++) {
+            double ways = choose(nodes / 3, whole) * choose(nodes - 3 * whole, lost - 3 * whole);
+            none += (whole % 2 == 0 ? 1 : -1) * ways / choose(nodes, lost);
+        }
+        return 1 - Math.pow(none, permutations);
+    }
+
+    private static double choose(int of, int some) {
+        double ways = 1;
+        for (int i = 0; i < some; i++) {
+            ways = ways * (of - i) / (i + 1);
+        }
+        return ways;
+    }
+
+    /// Each partition shares keys with up to ten others, and five times as many sets can be lost.
+    @Test
+    void aWiderScatterSharesRepairsAndLosesMoreOften() {
+        assertThat(chanceOfLoss(120, 8, 1)).isCloseTo(0.00797009, within(1e-8));
+        int drawn = PRECISE ? 4000 : 400;
+        int trials = 500;
+        long losses = 0;
+        var chance = chance("permutations");
+        for (int i = 0; i < drawn; i++) {
+            var sets = sites(120, 1, 5).place(200, Placement.COPYSETS, chance);
+            assertThat(neighbours(sets, i % 120)).isBetween(5L, 10L);
+            losses += losses(sets, 120, 8, trials, chance);
+        }
+        var lost = new Proportion(losses, drawn * trials);
+        double precision = PRECISE ? 0.02 : 0.06;
+        assertThat(lost.judge(chanceOfLoss(120, 8, 5), precision)).isEqualTo(Verdict.AGREES);
+        // Negative control: one permutation less.
+        assertThat(lost.judge(chanceOfLoss(120, 8, 4), precision)).isEqualTo(Verdict.DISAGREES);
+    }
+
+    private static long neighbours(List<int[]> sets, int rank) {
+        return sets.stream()
+                        .filter(set -> IntStream.of(set).anyMatch(other -> other == rank))
+                        .flatMapToInt(IntStream::of)
+                        .distinct()
+                        .count()
+                - 1;
+    }
+
+    /// One permutation of 5000 nodes has 1666 sets, of which one is lost with a chance of 0.157 %.
+    /// Ten million random sets are lost with a chance of 99.99 %, and a thousandth of them as
+    /// seldom as the same formula says.
+    @Test
+    @Tag("slow")
+    void thePublishedChancesAreFound() {
+        var sets = sites(5000, 1).place(1666, Placement.COPYSETS, chance("placement"));
+        assertThat(
+                        new Proportion(losses(sets, 5000, 50, 3_000_000), 3_000_000)
+                                .judge(0.001567, 0.05))
+                .isEqualTo(Verdict.AGREES);
+        assertThat(chanceOfLoss(10_000_000)).isCloseTo(0.99992, within(1e-5));
+        var random = sites(5000, 1).place(10_000_000, Placement.RANDOM, chance("placement"));
+        assertThat(losses(random, 5000, 50, 100)).isGreaterThanOrEqualTo(99);
+        assertThat(
+                        new Proportion(
+                                        losses(random.subList(0, 10_000), 5000, 50, 100_000),
+                                        100_000)
+                                .judge(chanceOfLoss(10_000), 0.1))
+                .isEqualTo(Verdict.AGREES);
+    }
+
+    private static double chanceOfLoss(int sets) {
+        double one = 50.0 * 49 * 48 / (5000.0 * 4999 * 4998);
+        return 1 - Math.pow(1 - one, sets);
+    }
+
+    /// In how many trials, in each of which so many nodes are lost, a set is lost whole.
+    private static long losses(List<int[]> sets, int nodes, int lost, int trials) {
+        return losses(sets, nodes, lost, trials, chance("losses"));
+    }
+
+    private static long losses(
+            List<int[]> sets, int nodes, int lost, int trials, RandomStream chance) {
+        var order = IntStream.range(0, nodes).toArray();
+        var out = new boolean[nodes];
+        long losses = 0;
+        for (int trial = 0; trial < trials; trial++) {
+            for (int i = 0; i < lost; i++) {
+                int other = i + chance.nextInt(nodes - i);
+                int rank = order[other];
+                order[other] = order[i];
+                order[i] = rank;
+                out[rank] = true;
+            }
+            losses += sets.stream().anyMatch(set -> isLost(set, out)) ? 1 : 0;
+            for (int i = 0; i < lost; i++) {
+                out[order[i]] = false;
+            }
+        }
+        return losses;
+    }
+
+    private static boolean isLost(int[] set, boolean[] out) {
+        for (int rank : set) {
+            if (!out[rank]) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

@@ -1,0 +1,71 @@
+package io.faultline.supervisor;
+
+import io.faultline.jdk.Errno;
+import io.faultline.supervisor.ptrace.ErrnoException;
+
+/// The simulated kernel's handlers for sending and awaiting signals, such as `kill`, `sigsuspend`
+/// and `signalfd`. Process ids are simulated, so no signal leaves the host.
+record GuestSignalCalls(Kernel kernel) {
+    long kill(InterceptedCall call) {
+        int id = call.intArg(0);
+        var signal = signal(call, 1, SignalInfo.SI_USER);
+        int group = id == 0 ? call.process.group : -id;
+        var targets =
+                kernel.processes().all().stream()
+                        .filter(it ->
+                                id == -1 ? it != call.process : it.id == id || it.group == group)
+                        .toList();
+        ErrnoException.failIf(targets.isEmpty(), Errno.ESRCH);
+        targets.forEach(process -> kernel.signals().send(process, signal));
+        return 0;
+    }
+
+    /// @param index of the argument with the thread id; the signal follows it
+    long killThread(InterceptedCall call, int index) {
+        kernel.signals()
+                .send(
+                        kernel.processes().thread(call.intArg(index)),
+                        signal(call, index + 1, SignalInfo.SI_TKILL));
+        return 0;
+    }
+
+    private static SignalInfo signal(InterceptedCall call, int index, int code) {
+        int number = call.intArg(index);
+        ErrnoException.failIf(number < 0 || number > SignalDelivery.LAST, Errno.EINVAL);
+        return new SignalInfo(number, code, call.process.id, 0);
+    }
+
+    long pause(InterceptedCall call) {
+        return call.await(null, InterceptedCall.OnSignal.FAIL);
+    }
+
+    long sigsuspend(InterceptedCall call) {
+        call.useMask(call.arg(0));
+        return pause(call);
+    }
+
+    long sigtimedwait(InterceptedCall call) {
+        long wanted = call.memory.readLong(call.arg(0));
+        var signal = kernel.signals().accept(call.thread, wanted);
+        if (signal.isPresent()) {
+            call.memory.write(call.arg(1), signal.get().encode());
+            return signal.get().number();
+        }
+        return call.timeout(call.timespec(call.arg(2)))
+                .await(
+                        () -> (SignalDelivery.pending(call.thread) & wanted) != 0,
+                        InterceptedCall.OnSignal.FAIL,
+                        -Errno.EAGAIN);
+    }
+
+    long signalfd(InterceptedCall call) {
+        long mask = call.memory.readLong(call.arg(1));
+        if (call.intArg(0) != -1) {
+            call.description(0, SignalFile.class, Errno.EINVAL).watch(mask);
+            return call.intArg(0);
+        }
+        var file = new SignalFile(call.process, call.intArg(3), kernel.scheduler()::recheck);
+        file.watch(mask);
+        return call.process.descriptors.add(file, call.arg(3));
+    }
+}

@@ -1,0 +1,198 @@
+package io.faultline.supervisor;
+
+import io.faultline.jdk.Errno;
+import io.faultline.supervisor.GuestClock.Deadline;
+import io.faultline.supervisor.amd64.Registers;
+import io.faultline.supervisor.amd64.SystemCall;
+import io.faultline.supervisor.file.OpenFileDescription;
+import io.faultline.supervisor.ptrace.ErrnoException;
+import io.faultline.supervisor.ptrace.GuestMemory;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
+
+/// One intercepted system call of a native guest thread: its arguments, its timeout and the state
+/// that it keeps while blocked. If its handler returns [#BLOCKED], the handler is called again when
+/// the thread wakes up, unless a result has been set meanwhile.
+final class InterceptedCall {
+    /// What a handler returns if the thread must wait.
+    static final long BLOCKED = Long.MIN_VALUE;
+
+    /// What a handler returns if the thread does not return from the call.
+    static final long NO_RETURN = Long.MIN_VALUE + 1;
+
+    /// Stands for no timeout.
+    static final long FOREVER = Long.MAX_VALUE;
+
+    private static final long LONGEST_SECONDS = 4_000_000_000L;
+    private static final long MICROSECOND = 1000;
+
+    /// What a signal with a handler does to a blocked call (`signal(7)`).
+    enum OnSignal {
+        /// It is restarted if the handler has `SA_RESTART`.
+        RESTART,
+        /// It fails with `EINTR`.
+        FAIL,
+        /// It keeps waiting (uninterruptible sleep), as for disk I/O.
+        WAIT
+    }
+
+    final GuestThread thread;
+    final GuestProcess process;
+    final GuestMemory memory;
+    final SystemCall name;
+
+    /// The address of the signal mask that holds during the call; 0 for the thread's own.
+    long maskAddress;
+
+    long mask;
+
+    /// How many bytes a blocking transfer has moved so far.
+    int progress;
+
+    /// Whether it has waited for the disk model's crash point.
+    boolean hasStalled;
+
+    /// Null until the call first blocks.
+    Deadline deadline;
+
+    BooleanSupplier condition;
+    OnSignal onSignal = OnSignal.WAIT;
+    Runnable whenInterrupted = () -> {};
+    Runnable cancelTimer;
+    OptionalLong result = OptionalLong.empty();
+
+    /// What a trace shows besides the arguments; null if there is no trace.
+    List<String> details;
+
+    private final Registers registers;
+    private final GuestClock clock;
+
+    InterceptedCall(GuestThread thread, GuestClock clock) {
+        this.thread = thread;
+        this.clock = clock;
+        process = thread.process;
+        memory = thread.tracee.memory();
+        registers = thread.tracee.registers();
+        name = SystemCall.of(registers.callNumber());
+    }
+
+    long number() {
+        return registers.callNumber();
+    }
+
+    long arg(int index) {
+        return registers.argument(index);
+    }
+
+    int intArg(int index) {
+        return (int) arg(index);
+    }
+
+    boolean hasFlag(int index, long flag) {
+        return (arg(index) & flag) != 0;
+    }
+
+    String pathArg(int index) {
+        var path = memory.readString(arg(index));
+        if (details != null) {
+            details.add('"' + path + '"');
+        }
+        return path;
+    }
+
+    OpenFileDescription description(int index) {
+        return process.descriptors.get(intArg(index));
+    }
+
+    /// The description in an argument, which must be of a type.
+    <T> T description(int index, Class<T> type, int errno) {
+        var description = description(index);
+        ErrnoException.failIf(!type.isInstance(description), errno);
+        return type.cast(description);
+    }
+
+    /// The nanoseconds in a `struct timespec`; [#FOREVER] at address 0.
+    long timespec(long address) {
+        return time(address, 1);
+    }
+
+    /// The nanoseconds in a `struct timeval`; [#FOREVER] at address 0.
+    long timeval(long address) {
+        return time(address, MICROSECOND);
+    }
+
+    private long time(long address, long unit) {
+        if (address == 0) {
+            return FOREVER;
+        }
+        var time = memory.struct(address, 2 * Long.BYTES);
+        long seconds = time.getLong();
+        long fraction = time.getLong();
+        ErrnoException.failIf(
+                seconds < 0 || fraction < 0 || fraction >= GuestClock.SECOND / unit, Errno.EINVAL);
+        return seconds > LONGEST_SECONDS ? FOREVER : seconds * GuestClock.SECOND + fraction * unit;
+    }
+
+    void writeTimespec(long address, long nanos) {
+        memory.writeLongs(address, nanos / GuestClock.SECOND, nanos % GuestClock.SECOND);
+    }
+
+    void writeTimeval(long address, long nanos) {
+        memory.writeLongs(
+                address, nanos / GuestClock.SECOND, nanos % GuestClock.SECOND / MICROSECOND);
+    }
+
+    /// Applies a signal mask for the duration of the call; none at address 0.
+    void useMask(long address) {
+        maskAddress = address;
+        mask = address == 0 ? 0 : memory.readLong(address);
+    }
+
+    /// Whether the handler has been called before.
+    boolean isRetry() {
+        return deadline != null;
+    }
+
+    /// Sets the timeout, unless an earlier attempt has.
+    InterceptedCall timeout(long nanos) {
+        return isRetry() ? this : until(clock.in(nanos));
+    }
+
+    InterceptedCall until(Deadline end) {
+        deadline = end;
+        return this;
+    }
+
+    /// Blocks until a condition holds, or returns a result if the timeout has expired.
+    ///
+    /// @param wakes null if only a signal, the timeout or [GuestScheduler#complete] ends the wait
+    long await(BooleanSupplier wakes, OnSignal effect, long onTimeout) {
+        timeout(FOREVER);
+        condition = wakes;
+        onSignal = effect;
+        return clock.remaining(deadline) == 0 ? onTimeout : BLOCKED;
+    }
+
+    /// Blocks without a timeout.
+    long await(BooleanSupplier wakes, OnSignal effect) {
+        return await(wakes, effect, 0);
+    }
+
+    /// Passes the call to the real kernel, unmodified.
+    long executeUnchanged() {
+        return thread.tracee.execute(name, arg(0), arg(1), arg(2), arg(3), arg(4), arg(5));
+    }
+
+    TracedCall traced(long returned) {
+        var arguments = new ArrayList<String>();
+        for (int i = 0; i < 3; i++) {
+            arguments.add("0x" + Long.toHexString(arg(i)));
+        }
+        arguments.addAll(new LinkedHashSet<>(details));
+        return new TracedCall(thread.id, name.toString(), String.join(", ", arguments), returned);
+    }
+}

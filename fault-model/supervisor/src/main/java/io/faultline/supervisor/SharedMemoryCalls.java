@@ -1,0 +1,105 @@
+package io.faultline.supervisor;
+
+import io.faultline.jdk.Errno;
+import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.amd64.SystemCall;
+import io.faultline.supervisor.file.OpenFile;
+import io.faultline.supervisor.ptrace.ErrnoException;
+
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// The simulated kernel's handlers for System V shared memory (`shmget`, `shmat`, `shmdt`,
+/// `shmctl`). A real segment would outlive a killed supervisor, so each is backed by a `memfd`.
+final class SharedMemoryCalls {
+    private static final int IPC_PRIVATE = 0;
+    private static final int IPC_CREAT = 0x200;
+    private static final int IPC_EXCL = 0x400;
+    private static final int IPC_RMID = 0;
+    private static final int IPC_STAT = 2;
+
+    /// The size of `struct shmid_ds`, and the offsets of its size and number of attachments.
+    private static final int STATUS_SIZE = 112;
+
+    private static final int SIZE = 48;
+    private static final int ATTACHMENTS = 88;
+
+    private final Kernel kernel;
+    private final MemoryCalls memory;
+    private final SortedMap<Integer, Segment> segments = new TreeMap<>();
+    private int lastId;
+
+    private record Segment(int id, int key, OpenFile file) {}
+
+    SharedMemoryCalls(Kernel kernel, MemoryCalls memory) {
+        this.kernel = kernel;
+        this.memory = memory;
+    }
+
+    long shmget(InterceptedCall call) {
+        int key = call.intArg(0);
+        for (var segment : segments.values()) {
+            if (key != IPC_PRIVATE && segment.key == key) {
+                ErrnoException.failIf(
+                        call.hasFlag(2, IPC_CREAT) && call.hasFlag(2, IPC_EXCL), Errno.EEXIST);
+                return segment.id;
+            }
+        }
+        ErrnoException.failIf(key != IPC_PRIVATE && !call.hasFlag(2, IPC_CREAT), Errno.ENOENT);
+        var file = kernel.files().anonymous();
+        file.retain();
+        file.truncate(call.arg(1));
+        segments.put(++lastId, new Segment(lastId, key, file));
+        return lastId;
+    }
+
+    private Segment segment(InterceptedCall call) {
+        var segment = segments.get(call.intArg(0));
+        ErrnoException.failIf(segment == null, Errno.EINVAL);
+        return segment;
+    }
+
+    long shmat(InterceptedCall call) {
+        var file = segment(call).file;
+        return memory.map(
+                call,
+                file,
+                new MemoryCalls.Mapping(
+                        call.arg(1),
+                        file.size(),
+                        MemoryCalls.PROT_READ_WRITE,
+                        MemoryCalls.MAP_SHARED,
+                        0));
+    }
+
+    long shmdt(InterceptedCall call) {
+        var region =
+                call.process
+                        .memory
+                        .at(call.arg(0))
+                        .orElseThrow(() -> new ErrnoException(Errno.EINVAL));
+        call.process.memory.remove(region);
+        return call.thread.tracee.execute(SystemCall.MUNMAP, region.start(), region.length());
+    }
+
+    long shmctl(InterceptedCall call) {
+        var segment = segment(call);
+        if (call.intArg(1) == IPC_RMID) {
+            segments.remove(segment.id).file.release();
+        } else if (call.intArg(1) == IPC_STAT) {
+            long attachments =
+                    kernel.processes().all().stream()
+                            .filter(it -> !it.hasExited() && it.memory.maps(segment.file.node()))
+                            .count();
+            call.memory.write(
+                    call.arg(2),
+                    Abi.struct(STATUS_SIZE)
+                            .putInt(segment.key)
+                            .putLong(SIZE, segment.file.size())
+                            .putLong(ATTACHMENTS, attachments));
+        } else {
+            throw kernel.unsupported("the shmctl command " + call.intArg(1), Errno.EINVAL);
+        }
+        return 0;
+    }
+}

@@ -1,0 +1,54 @@
+package io.faultline.supervisor;
+
+import io.faultline.jdk.Errno;
+import io.faultline.supervisor.file.UnixSocket;
+import io.faultline.supervisor.ptrace.ErrnoException;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/// Maps the addresses of a simulated host's Unix domain sockets (paths and abstract names) to the
+/// sockets bound to them, for `bind` and `connect`.
+final class UnixSocketNamespace {
+
+    private static final int PERMISSIONS = 0x1FF;
+
+    private final Kernel kernel;
+
+    /// By abstract name, or by the inode number of the socket's file.
+    private final Map<Object, UnixSocket> bound = new HashMap<>(); // never iterated
+
+    UnixSocketNamespace(Kernel kernel) {
+        this.kernel = kernel;
+    }
+
+    void bind(GuestProcess process, UnixSocket socket, String name) {
+        ErrnoException.failIf(name.isEmpty() || !socket.name().isEmpty(), Errno.EINVAL);
+        if (isPath(name)) {
+            var location = kernel.mounts().resolve(process.directory, name, false);
+            ErrnoException.failIf(kernel.files().exists(location), Errno.EADDRINUSE);
+            kernel.files().makeSocket(location, PERMISSIONS & ~process.umask);
+        }
+        var key = key(process, name);
+        ErrnoException.failIf(bound.putIfAbsent(key, socket) != null, Errno.EADDRINUSE);
+        socket.bind(name, () -> bound.remove(key));
+    }
+
+    UnixSocket find(GuestProcess process, String name) {
+        var socket = bound.get(key(process, name));
+        ErrnoException.failIf(socket == null, Errno.ECONNREFUSED);
+        return socket;
+    }
+
+    private Object key(GuestProcess process, String name) {
+        return isPath(name)
+                ? kernel.files()
+                        .stat(kernel.mounts().resolve(process.directory, name, true))
+                        .inode()
+                : name;
+    }
+
+    private static boolean isPath(String name) {
+        return !name.startsWith("\0");
+    }
+}

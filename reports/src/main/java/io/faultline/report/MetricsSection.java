@@ -1,0 +1,166 @@
+package io.faultline.report;
+
+import io.faultline.report.html.Html;
+import io.faultline.report.metric.Frequency;
+import io.faultline.report.metric.Measurement;
+import io.faultline.report.metric.Most;
+import io.faultline.report.metric.Ratio;
+import io.faultline.report.metric.Samples;
+import io.faultline.report.metric.Statistic;
+import io.faultline.report.metric.Tally;
+import io.faultline.report.text.Quantity;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/// Renders the metrics section of a run's HTML report: a table of latencies and a list of counts.
+/// Each name expands to its definition; metrics that are zero or have no samples are collapsed.
+final class MetricsSection {
+
+    private static final List<String> STATISTICS =
+            List.of("min", "mean", "p50", "p90", "p99", "p99.9", "max");
+
+    /// The formatted values that mean zero or not measured.
+    private static final Set<String> NONE = Set.of("0", "0 %", "–");
+
+    private final Result result;
+    private final Predicate<String> isShown;
+    private final Html html;
+
+    private MetricsSection(Result result, Predicate<String> isShown, Html html) {
+        this.result = result;
+        this.isShown = isShown;
+        this.html = html;
+    }
+
+    static void write(Result result, Html html) {
+        var measured = new MetricsSection(result, _ -> true, html);
+        measured.latencies(false);
+        measured.counts();
+    }
+
+    /// Omits the metrics of messages, which for programs only repeat the configured network.
+    static void writeForPrograms(Result result, Html html) {
+        Predicate<String> isShown = name -> !name.startsWith("message");
+        if (result.measurements().keySet().stream().anyMatch(isShown)) {
+            HtmlReport.section("metrics", "Metrics", html);
+            var measured = new MetricsSection(result, isShown, html);
+            measured.latencies(true);
+            measured.counts();
+        }
+    }
+
+    private void begin(String title) {
+        html.raw("<div class=\"card\"><h3>" + title + "</h3>");
+        html.raw("<p class=\"look\">Click a name to see its definition.</p>");
+    }
+
+    /// @param withParts whether each latency is followed by its tagged parts
+    private void latencies(boolean withParts) {
+        begin("Latencies");
+        var without = new ArrayList<String>();
+        var rows = new LinkedHashMap<String, Samples>();
+        result.latencies()
+                .forEach((name, samples) -> {
+                    if (!isShown.test(name)) {
+                        return;
+                    }
+                    if (samples.count() == 0) {
+                        without.add(name);
+                    } else {
+                        rows.put(name, samples);
+                    }
+                    if (withParts && result.parts().containsKey(name)) {
+                        result.parts()
+                                .get(name)
+                                .forEach((tags, part) -> rows.put(name + "{" + tags + "}", part));
+                    }
+                });
+        if (!rows.isEmpty()) {
+            html.raw("<div class=\"scroll\"><table class=\"latencies\"><thead><tr><th>Metric</th>");
+            html.raw("<th class=\"number\">n</th>");
+            STATISTICS.forEach(name -> html.raw("<th class=\"number\">" + name + "</th>"));
+            html.raw("</tr></thead><tbody>\n");
+            rows.forEach(this::row);
+            html.raw("</tbody></table></div>\n");
+        }
+        if (!without.isEmpty()) {
+            html.write(
+                    "<details><summary>%s without samples</summary><div class=\"counts\">",
+                    Quantity.count(without.size(), "latency"));
+            without.forEach(name -> meaning(name, "–"));
+            html.raw("</div></details>\n");
+        }
+        html.raw("</div>\n");
+    }
+
+    private void row(String name, Samples samples) {
+        html.raw("<tr><td>");
+        meaning(name, "");
+        html.raw("</td>");
+        html.number("n", Quantity.count(samples.count()));
+        for (var statistic : STATISTICS) {
+            var value = samples.value(Statistic.parse(statistic));
+            html.number(
+                    statistic,
+                    value.isPresent() ? Quantity.time(Math.round(value.getAsDouble())) : "–");
+        }
+        html.raw("</tr>\n");
+    }
+
+    private void counts() {
+        var values = new LinkedHashMap<String, String>();
+        result.measurements()
+                .forEach((name, measurement) -> {
+                    if (isShown.test(name) && !(measurement instanceof Samples)) {
+                        values.put(name, value(measurement));
+                    }
+                });
+        begin("Counts");
+        counts(values, false);
+        if (values.values().stream().anyMatch(NONE::contains)) {
+            html.raw("<details><summary>Counts that are zero or were not measured</summary>");
+            counts(values, true);
+            html.raw("</details>\n");
+        }
+        html.raw("</div>\n");
+    }
+
+    private void counts(Map<String, String> values, boolean areNone) {
+        html.raw("<div class=\"counts\">");
+        values.forEach((name, value) -> {
+            if (NONE.contains(value) == areNone) {
+                meaning(name, value);
+            }
+        });
+        html.raw("</div>\n");
+    }
+
+    private static String value(Measurement measurement) {
+        return switch (measurement) {
+            case Tally(var count) -> Quantity.count(count);
+            case Most(var number) -> Quantity.count(number);
+            case Ratio ratio when ratio.isEmpty() -> "–";
+            case Ratio ratio -> Quantity.share(ratio.share());
+            case Frequency rate when rate.isEmpty() -> "–";
+            case Frequency rate ->
+                    Quantity.rate(rate.aDay()) + ", at most " + Quantity.rate(rate.mostADay());
+            case Samples _ ->
+                    throw new IllegalArgumentException("a distribution has no single value");
+        };
+    }
+
+    /// Writes a name and its value, if any, that expand to the metric's definition.
+    private void meaning(String name, String value) {
+        html.write("<details><summary><code>%s</code>", name);
+        if (!value.isEmpty()) {
+            html.element("b", value);
+        }
+        var description = Html.capital(result.metric(name).description());
+        html.write("</summary><p>%s.</p></details>", description);
+    }
+}

@@ -1,0 +1,29 @@
+package io.faultline.report;
+
+import java.util.HashSet;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/// Turns user-supplied text into portable file names that are unique within one directory. Text
+/// that every common file system accepts is unchanged. Other text, and text that differs from an
+/// earlier name only in case, is sanitised and gets a stable hash suffix.
+final class PortableFileNames {
+
+    private static final Pattern UNFIT = Pattern.compile("[^ -~]|[/\\\\:*?\"<>|]");
+    private static final int MOST_CHARACTERS = 150;
+
+    private final Set<String> taken = new HashSet<>();
+
+    /// The file name for a text, without an extension.
+    String of(String text) {
+        var fit = UNFIT.matcher(text).replaceAll("_");
+        var name = fit.substring(0, Math.min(fit.length(), MOST_CHARACTERS));
+        var unique = name.equals(text) ? name : numbered(name, text);
+        return taken.add(unique.toLowerCase(Locale.ROOT)) ? unique : numbered(name, text);
+    }
+
+    private static String numbered(String name, String text) {
+        return name + "-" + Integer.toHexString(text.hashCode());
+    }
+}

@@ -1,0 +1,159 @@
+package io.faultline.report;
+
+import static java.util.stream.Collectors.joining;
+
+import io.faultline.model.Kind;
+import io.faultline.model.cluster.PartitionId;
+import io.faultline.model.observation.Sentence;
+import io.faultline.report.text.Quantity;
+import io.faultline.report.text.Ranks;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/// The parsed [Sentence] template of one observation type. It fills in an observation's components
+/// by reflection to produce the text of a [Narration]. Each template is parsed once and cached.
+final class SentenceTemplate {
+
+    /// Longer lists of shards are abbreviated to ranges.
+    private static final int MOST_NAMES = 12;
+
+    /// `{value}`, `{value noun}`, `{value #}`, `[value?first:second]` or `[value=1?first:second]`.
+    private static final Pattern PIECE =
+            Pattern.compile(
+                    "\\{(?<value>\\w+)( (?<noun>[\\w#]+))?}"
+                        + "|\\[(?<asked>\\w+)(?<one>=1)?\\?(?<first>[^:\\]]*):?(?<second>[^\\]]*)]");
+
+    private static final ClassValue<Optional<SentenceTemplate>> WORDINGS =
+            new ClassValue<>() {
+                @Override
+                protected Optional<SentenceTemplate> computeValue(Class<?> kind) {
+                    return Optional.ofNullable(kind.getAnnotation(Sentence.class))
+                            .map(it -> new SentenceTemplate(it, text(kind, it.value())));
+                }
+            };
+
+    private final Sentence sentence;
+    private final Text text;
+
+    /// Writes a piece of a sentence about an observation.
+    private interface Text {
+        void write(Object observation, StringBuilder to);
+    }
+
+    private SentenceTemplate(Sentence sentence, Text text) {
+        this.sentence = sentence;
+        this.text = text;
+    }
+
+    /// The narration of an observation; empty if it has no template or the template yields no text.
+    static Optional<Narration> of(Object observation) {
+        return of(observation.getClass())
+                .filter(it ->
+                        !it.sentence.value().startsWith("[") || !it.write(observation).isEmpty())
+                .map(it -> new Narration(it.sentence.about(), () -> it.write(observation)));
+    }
+
+    /// The template of an observation type; empty if it has none.
+    static Optional<SentenceTemplate> of(Class<?> kind) {
+        return WORDINGS.get(kind);
+    }
+
+    private String write(Object observation) {
+        var written = new StringBuilder();
+        text.write(observation, written);
+        return written.toString();
+    }
+
+    private static Text text(Class<?> kind, String sentence) {
+        var pieces = new ArrayList<Text>();
+        var piece = PIECE.matcher(sentence);
+        int end = 0;
+        while (piece.find()) {
+            pieces.add(letters(sentence.substring(end, piece.start())));
+            pieces.add(
+                    piece.group("value") == null
+                            ? choice(
+                                    value(kind, piece.group("asked")),
+                                    piece.group("one") != null,
+                                    text(kind, piece.group("first")),
+                                    text(kind, piece.group("second")))
+                            : component(value(kind, piece.group("value")), piece.group("noun")));
+            end = piece.end();
+        }
+        pieces.add(letters(sentence.substring(end)));
+        return (observation, to) -> pieces.forEach(it -> it.write(observation, to));
+    }
+
+    private static Text letters(String letters) {
+        return (_, to) -> to.append(letters);
+    }
+
+    private static Text component(Function<Object, Object> value, String noun) {
+        return noun == null
+                ? (observation, to) -> to.append(words(value.apply(observation)))
+                : (observation, to) -> to.append(count(size(value.apply(observation)), noun));
+    }
+
+    private static String count(long number, String noun) {
+        return noun.equals("#") ? Quantity.count(number) : Quantity.count(number, noun);
+    }
+
+    private static Text choice(
+            Function<Object, Object> value, boolean ifOne, Text first, Text second) {
+        return (observation, to) -> {
+            long size = size(value.apply(observation));
+            ((ifOne ? size == 1 : size != 0) ? first : second).write(observation, to);
+        };
+    }
+
+    /// An accessor for a record component or a method that the type declares.
+    private static Function<Object, Object> value(Class<?> kind, String name) {
+        try {
+            var method = kind.getDeclaredMethod(name);
+            method.setAccessible(true);
+            return observation -> {
+                try {
+                    return method.invoke(observation);
+                } catch (ReflectiveOperationException e) {
+                    throw new IllegalStateException("cannot read " + method, e);
+                }
+            };
+        } catch (NoSuchMethodException e) {
+            throw new IllegalStateException(
+                    "the sentence template of "
+                            + kind
+                            + " refers to the unknown field {"
+                            + name
+                            + "}",
+                    e);
+        }
+    }
+
+    private static String words(Object value) {
+        return switch (value) {
+            case Enum<?> constant -> Kind.name(constant).replace('-', ' ');
+            case Duration span -> Quantity.time(span.toNanos());
+            case List<?> list
+                    when list.size() > MOST_NAMES && list.getFirst() instanceof PartitionId ->
+                    Ranks.inWords(list.stream().map(PartitionId.class::cast).toList());
+            case List<?> list -> list.stream().map(Object::toString).collect(joining(" "));
+            default -> value.toString();
+        };
+    }
+
+    /// The magnitude of a value, for plurals and conditions.
+    private static long size(Object value) {
+        return switch (value) {
+            case Boolean isSo -> isSo ? 1 : 0;
+            case Number number -> number.longValue();
+            case Duration span -> span.toNanos();
+            case List<?> list -> list.size();
+            default -> throw new IllegalArgumentException("the value is not countable: " + value);
+        };
+    }
+}

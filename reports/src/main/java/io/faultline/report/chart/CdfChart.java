@@ -1,0 +1,93 @@
+package io.faultline.report.chart;
+
+import io.faultline.report.chart.Axes.Label;
+
+import org.jfree.chart.renderer.xy.XYStepRenderer;
+import org.jfree.chart.ui.RectangleInsets;
+import org.jfree.data.xy.XYSeries;
+import org.jfree.data.xy.XYSeriesCollection;
+
+import java.awt.BasicStroke;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.DoubleStream;
+
+/// An SVG chart that compares the empirical cumulative distributions (CDFs) of two samples of
+/// durations, such as measured and predicted ones.
+public record CdfChart(String title, Sample solid, Sample dashed) {
+
+    private static final int WIDTH = 760;
+    private static final int HEIGHT = 260;
+    private static final int LABELS = 8;
+    private static final double MARGIN = 0.04;
+
+    /// @param times in nanoseconds, in any order; not empty
+    public record Sample(String name, double[] times) {}
+
+    public CdfChart(String title, double[] measured, double[] predicted) {
+        this(title, new Sample("measured", measured), new Sample("predicted", predicted));
+    }
+
+    /// The chart as a standalone SVG image, including its legend.
+    public String alone() {
+        return FigureGraphics.alone(svg());
+    }
+
+    /// The figure as an `svg` element.
+    public String svg() {
+        var all =
+                DoubleStream.concat(Arrays.stream(solid.times), Arrays.stream(dashed.times))
+                        .summaryStatistics();
+        double least = all.getMin();
+        double most = all.getMax();
+        double margin = Math.max(1, (most - least) * MARGIN);
+        double from = least - margin;
+        double to = most + margin;
+        var data = new XYSeriesCollection();
+        data.addSeries(shares(solid.name, solid.times, from, to));
+        data.addSeries(shares(dashed.name, dashed.times, from, to));
+        var domain =
+                Axes.labelled(from, to, Axes.steps(from, to, LABELS, ValueUnit.TIME), Ink.MUTED);
+        domain.setInverted(false);
+        var range =
+                Axes.labelled(
+                        0,
+                        1,
+                        List.of(
+                                new Label(0, "0 %"),
+                                new Label(0.5, "50 %"),
+                                new Label(0.9, "90 %"),
+                                new Label(1, "100 %")),
+                        Ink.MUTED);
+        range.setInverted(false);
+        var plot = Axes.plot(domain, range);
+        plot.setRangeGridlinesVisible(true);
+        plot.setDataset(data);
+        var renderer = new XYStepRenderer();
+        renderer.setSeriesPaint(0, Ink.CURVE_2.paint());
+        renderer.setSeriesStroke(0, new BasicStroke(2.5f));
+        renderer.setSeriesPaint(1, Ink.CURVE_4.paint());
+        renderer.setSeriesStroke(
+                1, new BasicStroke(2, BasicStroke.CAP_BUTT, BasicStroke.JOIN_ROUND, 10, DASH, 0));
+        plot.setRenderer(renderer);
+        double low = from + (to - from) * 0.72;
+        plot.addAnnotation(Mark.text(low, 0.28, solid.name + ": solid line", Ink.CURVE_2, 0));
+        plot.addAnnotation(Mark.text(low, 0.16, dashed.name + ": dashed line", Ink.CURVE_4, 0));
+        plot.setInsets(new RectangleInsets(10, 0, 0, 24));
+        return FigureGraphics.svg(title, plot, WIDTH, HEIGHT);
+    }
+
+    private static final float[] DASH = {7, 4};
+
+    private static XYSeries shares(String name, double[] times, double from, double to) {
+        var series = new XYSeries(name);
+        series.add(from, 0);
+        double[] sorted = times.clone();
+        Arrays.sort(sorted);
+        for (int i = 0; i < sorted.length; i++) {
+            series.add(sorted[i], (i + 1.0) / sorted.length);
+        }
+        series.add(to, 1);
+        return series;
+    }
+}

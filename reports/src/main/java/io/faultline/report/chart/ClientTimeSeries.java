@@ -1,0 +1,94 @@
+package io.faultline.report.chart;
+
+import io.faultline.kernel.Observation;
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Trace;
+import io.faultline.model.observation.Observed.OperationCompleted;
+import io.faultline.model.observation.Observed.OperationLost;
+import io.faultline.model.observation.Observed.OperationRejected;
+import io.faultline.model.observation.RequestObserved;
+import io.faultline.model.observation.RequestObserved.RequestAnswered;
+import io.faultline.model.observation.RequestObserved.RequestFailed;
+
+import java.time.Duration;
+import java.util.Arrays;
+
+/// Time series of client-visible throughput, failures and latency, for the curves in a report's
+/// timeline. It counts requests if clients are simulated as actors, and operations otherwise.
+///
+/// @param window the length of a step
+/// @param done the number completed or answered in each step
+/// @param failed the number rejected, lost or abandoned in each step
+/// @param median the median latency of completions, in nanoseconds, or -1 if there were none
+/// @param tail the 99th percentile
+record ClientTimeSeries(SimTime window, int[] done, int[] failed, long[] median, long[] tail) {
+
+    private static final int FEW = 16;
+    private static final int MOST_STEPS = 400;
+    private static final int LEAST_SECONDS = 20;
+    private static final long MILLI = 1_000_000;
+    private static final long SECOND = 1000 * MILLI;
+
+    static ClientTimeSeries of(Trace trace, SimTime end) {
+        long window = window(end);
+        int steps = Math.toIntExact(end.nanos() / window) + 1;
+        boolean areAsked = trace.has(RequestObserved.class);
+        int[] done = new int[steps];
+        int[] failed = new int[steps];
+        var latencies = new long[steps][0];
+        for (var entry : trace.only(areAsked ? RequestAnswered.class : OperationCompleted.class)) {
+            int step = (int) (entry.time().nanos() / window);
+            if (done[step] == latencies[step].length) {
+                latencies[step] = Arrays.copyOf(latencies[step], 2 * done[step] + FEW);
+            }
+            latencies[step][done[step]++] = latency(entry.what()).toNanos();
+        }
+        for (var entry :
+                areAsked
+                        ? trace.only(RequestFailed.class)
+                        : trace.only(OperationRejected.class, OperationLost.class)) {
+            failed[(int) (entry.time().nanos() / window)]++;
+        }
+        long[] median = new long[steps];
+        long[] tail = new long[steps];
+        for (int step = 0; step < steps; step++) {
+            var sorted = Arrays.copyOf(latencies[step], done[step]);
+            Arrays.sort(sorted);
+            median[step] = percentile(sorted, 50);
+            tail[step] = percentile(sorted, 99);
+        }
+        return new ClientTimeSeries(new SimTime(window), done, failed, median, tail);
+    }
+
+    /// A step of 1, 2 or 5 times a power of ten; at least a second, except in short runs.
+    private static long window(SimTime end) {
+        long least = Math.max(MILLI, end.nanos() / MOST_STEPS);
+        if (end.nanos() >= LEAST_SECONDS * SECOND) {
+            least = Math.max(SECOND, least);
+        }
+        for (long unit = MILLI; ; unit *= 10) {
+            for (int times : new int[] {1, 2, 5}) {
+                if (unit * times >= least) {
+                    return unit * times;
+                }
+            }
+        }
+    }
+
+    private static Duration latency(Observation done) {
+        return done instanceof RequestAnswered answered
+                ? answered.latency()
+                : ((OperationCompleted) done).latency();
+    }
+
+    private static long percentile(long[] sorted, int percent) {
+        return sorted.length == 0
+                ? -1
+                : sorted[(int) Math.ceil(sorted.length * percent / 100.0) - 1];
+    }
+
+    boolean isEmpty() {
+        return Arrays.stream(done).allMatch(count -> count == 0)
+                && Arrays.stream(failed).allMatch(count -> count == 0);
+    }
+}

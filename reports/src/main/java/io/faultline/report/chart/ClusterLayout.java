@@ -1,0 +1,117 @@
+package io.faultline.report.chart;
+
+import io.faultline.kernel.Trace;
+import io.faultline.model.cluster.Domain;
+import io.faultline.model.cluster.Location;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.cluster.PartitionId;
+import io.faultline.model.cluster.Topology;
+import io.faultline.model.observation.Observed.PartitionPlaced;
+import io.faultline.report.text.NameRanges;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Assigns the nodes of a system to the boxes (spots) of the cluster diagram, [ClusterMap]. Each
+/// node gets its own box in a small system; a large system is grouped by rack, zone or region.
+///
+/// @param all the boxes, each with its nodes
+/// @param residents the shards on each node
+record ClusterLayout(List<Spot> all, Map<NodeId, List<PartitionId>> residents) {
+
+    /// Above this number of nodes, boxes are shared.
+    static final int MOST = 60;
+
+    /// With fewer groups than this, each group is split into blocks.
+    private static final int FEWEST = 20;
+
+    /// One node or several.
+    record Spot(List<NodeId> nodes, Location place) {
+
+        String name() {
+            return NameRanges.of(nodes.stream().map(NodeId::name).toList(), 3);
+        }
+    }
+
+    /// @param places the locations of shards, where more is known than the trace records
+    /// @param hasCoordinator whether the coordinator has its own node
+    static ClusterLayout of(
+            Trace trace, Map<PartitionId, Location> places, boolean hasCoordinator) {
+        var residents = new LinkedHashMap<NodeId, List<PartitionId>>();
+        var locations = new LinkedHashMap<NodeId, Location>();
+        trace.all(PartitionPlaced.class)
+                .forEach(placed -> {
+                    residents
+                            .computeIfAbsent(placed.node(), _ -> new ArrayList<>())
+                            .add(placed.partition());
+                    locations.putIfAbsent(
+                            placed.node(),
+                            places.getOrDefault(
+                                    placed.partition(), new Location(placed.region(), "", "")));
+                });
+        var spots = new ArrayList<Spot>();
+        if (hasCoordinator && !residents.isEmpty()) {
+            spots.add(new Spot(List.of(Topology.COORDINATOR), new Location("", "", "")));
+        }
+        if (locations.size() <= MOST) {
+            locations.forEach((node, place) -> spots.add(new Spot(List.of(node), place)));
+        } else {
+            spots.addAll(grouped(locations));
+        }
+        return new ClusterLayout(spots, residents);
+    }
+
+    /// Groups by the smallest failure domain that fits, and splits into blocks if there are few.
+    private static List<Spot> grouped(Map<NodeId, Location> locations) {
+        var groups = List.<Spot>of();
+        for (var domain : Domain.values()) {
+            var domains = new LinkedHashMap<String, List<NodeId>>();
+            locations.forEach((node, place) ->
+                    domains.computeIfAbsent(place.in(domain), _ -> new ArrayList<>()).add(node));
+            groups =
+                    domains.values().stream()
+                            .map(nodes ->
+                                    new Spot(
+                                            nodes, shared(locations.get(nodes.getFirst()), domain)))
+                            .toList();
+            if (groups.size() <= MOST) {
+                break;
+            }
+        }
+        if (groups.size() >= FEWEST) {
+            return groups;
+        }
+        int blocks = Math.ceilDiv(FEWEST, groups.size());
+        var spots = new ArrayList<Spot>();
+        for (var group : groups) {
+            var nodes = group.nodes();
+            int size = Math.ceilDiv(nodes.size(), blocks);
+            for (int from = 0; from < nodes.size(); from += size) {
+                int to = Math.min(nodes.size(), from + size);
+                spots.add(new Spot(List.copyOf(nodes.subList(from, to)), group.place()));
+            }
+        }
+        return spots;
+    }
+
+    /// The part of a location that all nodes of a failure domain share.
+    private static Location shared(Location place, Domain domain) {
+        return switch (domain) {
+            case RACK -> place;
+            case ZONE -> new Location(place.region(), place.zone(), "");
+            case REGION -> new Location(place.region(), "", "");
+        };
+    }
+
+    boolean isEmpty() {
+        return all.isEmpty();
+    }
+
+    List<PartitionId> residents(Spot spot) {
+        return spot.nodes().stream()
+                .flatMap(node -> residents.getOrDefault(node, List.of()).stream())
+                .toList();
+    }
+}

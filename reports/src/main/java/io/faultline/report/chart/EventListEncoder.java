@@ -1,0 +1,215 @@
+package io.faultline.report.chart;
+
+import io.faultline.kernel.Trace;
+import io.faultline.model.Kind;
+import io.faultline.model.cluster.PartitionId;
+import io.faultline.model.cluster.PartitionStatus;
+import io.faultline.model.observation.Observed.PartitionDown;
+import io.faultline.model.observation.Observed.PartitionUp;
+import io.faultline.model.observation.Observed.StatusChanged;
+import io.faultline.model.observation.Sentence.Topic;
+import io.faultline.report.Narration;
+
+import tools.jackson.core.JsonGenerator;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Encodes a run's narrated events compactly for the event list of the HTML report. Each event is
+/// stored as the index of a sentence template plus the numbers that fill the template.
+///
+/// If there are too many events, the most frequent templates are cut off after a limit, so that all
+/// rare events are kept. [#leftOut] counts the omitted events.
+final class EventListEncoder {
+
+    /// This many events take about 3 MB.
+    private static final int MOST = 100_000;
+
+    private static final int RADIX = 36;
+
+    /// The placeholder for a number in a template.
+    private static final char NUMBER = '\u0001';
+
+    private final Trace trace;
+    // For each entry, the number of its sentence, or -1 if it has none.
+    private final int[] sentenceOf;
+    private final List<Sentence> sentences = new ArrayList<>();
+    private final int limit;
+
+    private static final class Sentence {
+        private final int topic;
+        private final String text;
+        private int said;
+        private int written;
+
+        Sentence(int topic, String text) {
+            this.topic = topic;
+            this.text = text;
+        }
+    }
+
+    EventListEncoder(Trace trace) {
+        this.trace = trace;
+        this.sentenceOf = new int[trace.size()];
+        Map<String, Integer> numbers = new HashMap<>(); // looked up, never iterated
+        var ignored = new StringBuilder();
+        Arrays.fill(sentenceOf, -1);
+        for (var entry : Narration.candidates(trace)) {
+            sentenceOf[entry.index()] =
+                    Narration.of(entry.what())
+                            .map(said -> {
+                                ignored.setLength(0);
+                                var text = split(said.text(), ignored);
+                                int topic = said.topic().ordinal();
+                                int number =
+                                        numbers.computeIfAbsent(
+                                                topic + text,
+                                                _ -> {
+                                                    sentences.add(new Sentence(topic, text));
+                                                    return sentences.size() - 1;
+                                                });
+                                sentences.get(number).said++;
+                                return number;
+                            })
+                            .orElse(-1);
+        }
+        this.limit = limit();
+    }
+
+    /// The per-template limit that keeps the total number of events within the maximum.
+    private int limit() {
+        int[] counts = sentences.stream().mapToInt(sentence -> sentence.said).sorted().toArray();
+        long room = MOST;
+        for (int i = 0; i < counts.length; i++) {
+            long share = room / (counts.length - i);
+            if (counts[i] > share) {
+                return (int) Math.max(1, share);
+            }
+            room -= counts[i];
+        }
+        return Integer.MAX_VALUE;
+    }
+
+    /// Returns the text with placeholders for its numbers, and appends them to `numbers`.
+    private static String split(String text, StringBuilder numbers) {
+        var rest = new StringBuilder(text.length());
+        boolean within = false;
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            boolean digit = c >= '0' && c <= '9';
+            if (digit) {
+                numbers.append(within ? "" : " ").append(c);
+            }
+            if (!digit || !within) {
+                rest.append(digit ? NUMBER : c == NUMBER ? ' ' : c);
+            }
+            within = digit;
+        }
+        return rest.toString();
+    }
+
+    /// The number of omitted events, by template.
+    private Map<String, Integer> leftOut() {
+        var leftOut = new LinkedHashMap<String, Integer>();
+        for (var sentence : sentences) {
+            if (sentence.said > limit) {
+                leftOut.merge(
+                        sentence.text.replace(NUMBER, '…'), sentence.said - limit, Integer::sum);
+            }
+        }
+        return leftOut;
+    }
+
+    /// One line per event: the deltas of its index and time from the previous event, its template,
+    /// its actor, the distance back to its cause (or 0), and the numbers of its sentence. All but
+    /// the last are in base 36.
+    private final class Log {
+        private final StringBuilder lines = new StringBuilder();
+        private final Map<String, Integer> actors = new LinkedHashMap<>();
+        // For each entry, its own event or the event that caused it, from 1; 0 if none.
+        private final int[] eventOf = new int[trace.size()];
+        // For each shard that is down, the event that reports it; looked up, never iterated.
+        private final Map<PartitionId, Integer> downs = new HashMap<>();
+        private int events;
+        private int lastIndex;
+        private long lastTime;
+
+        Log() {
+            for (int index = 0; index < eventOf.length; index++) {
+                var entry = trace.get(index);
+                eventOf[index] = entry.cause() == Trace.NO_CAUSE ? 0 : eventOf[entry.cause()];
+                if (sentenceOf[index] >= 0) {
+                    add(entry);
+                }
+            }
+        }
+
+        private void add(Trace.Entry entry) {
+            int index = entry.index();
+            if (entry.what() instanceof StatusChanged(var id, _, var to, _)
+                    && to != PartitionStatus.HEALTHY) {
+                // A detector reacts to silence, which has no cause in the trace.
+                eventOf[index] = Math.max(eventOf[index], downs.getOrDefault(id, 0));
+            }
+            int number = sentenceOf[index];
+            if (sentences.get(number).written++ >= limit) {
+                return;
+            }
+            int cause = eventOf[index];
+            eventOf[index] = ++events;
+            if (entry.what() instanceof PartitionDown(var id, _)) {
+                downs.put(id, events);
+            } else if (entry.what() instanceof PartitionUp(var id)) {
+                downs.remove(id);
+            }
+            long time = entry.time().nanos();
+            int actor = actors.computeIfAbsent(entry.actor(), _ -> actors.size());
+            lines.append(Integer.toString(index - lastIndex, RADIX)).append(' ');
+            lines.append(Long.toString(time - lastTime, RADIX)).append(' ');
+            lines.append(Integer.toString(number, RADIX)).append(' ');
+            lines.append(Integer.toString(actor, RADIX)).append(' ');
+            lines.append(Integer.toString(cause == 0 ? 0 : events - cause, RADIX));
+            split(Narration.of(entry.what()).orElseThrow().text(), lines);
+            lines.append('\n');
+            lastIndex = index;
+            lastTime = time;
+        }
+    }
+
+    /// Writes the sentences, the actors, and the [Log].
+    void write(JsonGenerator json) {
+        var log = new Log();
+        json.writeStartObject();
+        json.writeName("topics");
+        json.writeStartArray();
+        for (var topic : Topic.values()) {
+            json.writeString(Kind.name(topic));
+        }
+        json.writeEndArray();
+        json.writeName("sentences");
+        json.writeStartArray();
+        for (var sentence : sentences) {
+            json.writeNumber(sentence.topic);
+            json.writeString(sentence.text);
+        }
+        json.writeEndArray();
+        json.writeName("actors");
+        json.writeStartArray();
+        log.actors.keySet().forEach(json::writeString);
+        json.writeEndArray();
+        json.writeStringProperty("log", log.lines.toString());
+        json.writeName("leftOut");
+        json.writeStartArray();
+        leftOut()
+                .forEach((sentence, count) -> {
+                    json.writeNumber(count);
+                    json.writeString(sentence);
+                });
+        json.writeEndArray();
+        json.writeEndObject();
+    }
+}

@@ -1,0 +1,238 @@
+package io.faultline.report.chart;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.observation.ElectionObserved;
+import io.faultline.model.observation.ElectionObserved.ElectionFailed;
+import io.faultline.model.observation.ElectionObserved.LeaderElected;
+import io.faultline.report.Result;
+import io.faultline.report.chart.Figure.Legend;
+import io.faultline.report.course.Course;
+import io.faultline.report.course.Leaders;
+import io.faultline.report.course.Leaders.Lead;
+
+import org.jfree.chart.plot.XYPlot;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// The leadership rows of a report's timeline: the leader of each term, stale leaders, elections
+/// and membership views. They are drawn above the shards in the [HealthMap] and exported as CSV.
+/// Empty if members elect no leader and have no views.
+///
+/// @param leaders the periods of each leader that a majority followed, and the gaps between them
+/// @param pretenders the periods in which a member considered itself leader without a majority
+/// @param elections the won and lost elections
+/// @param views the installed membership views
+record LeadershipLanes(
+        List<Reign> leaders, List<Reign> pretenders, List<Election> elections, ViewRow views) {
+
+    private static final double PIXELS = 900;
+    private static final double SIGN = 9;
+
+    /// A period with one leader, or with none.
+    record Reign(Optional<Lead> lead, SimTime from, SimTime to) {
+        String title(String does) {
+            return lead.map(who -> who.node() + does + " in term " + who.term())
+                    .orElse("no leader");
+        }
+
+        private void write(String fact, StringBuilder csv) {
+            var who = lead.map(it -> it.node().name()).orElse("leader");
+            var what = lead.map(it -> "term " + it.term()).orElse("gone");
+            Health.line(csv, who, "", fact, what, from, to);
+        }
+    }
+
+    /// The end of an election.
+    record Election(NodeId candidate, long term, boolean isWon, SimTime at) {}
+
+    static LeadershipLanes of(Result result) {
+        var trace = result.reading();
+        var views = ViewRow.of(trace, result.outcome().clock());
+        if (!trace.has(ElectionObserved.class)) {
+            return new LeadershipLanes(List.of(), List.of(), List.of(), views);
+        }
+        var course = new Course(trace);
+        var fold = new Fold(course);
+        course.read();
+        return fold.until(result.outcome().clock(), views);
+    }
+
+    boolean isEmpty() {
+        return leaders.isEmpty();
+    }
+
+    /// The row labels, from top to bottom.
+    List<String> names() {
+        var names = new ArrayList<String>();
+        if (!leaders.isEmpty()) {
+            names.add("leader");
+        }
+        if (!pretenders.isEmpty()) {
+            names.add("stale leader");
+        }
+        if (!elections.isEmpty()) {
+            names.add("elections");
+        }
+        if (!views.isEmpty()) {
+            names.add("view");
+        }
+        return names;
+    }
+
+    /// Draws the rows.
+    ///
+    /// @param top the y coordinate of the first row
+    /// @param end the right end of the axis, in seconds
+    void draw(XYPlot plot, double top, double end) {
+        double y = top;
+        if (!leaders.isEmpty()) {
+            for (var reign : leaders) {
+                var ink = reign.lead.isPresent() ? Ink.HEALTHY : Ink.GONE;
+                box(plot, y, reign, ink, Ink.TEXT, " was leader");
+            }
+            y++;
+        }
+        if (!pretenders.isEmpty()) {
+            for (var reign : pretenders) {
+                box(plot, y, reign, Ink.SUSPECTED, Ink.LETTER, " was a stale leader");
+            }
+            y++;
+        }
+        views.draw(plot, elections.isEmpty() ? y : y + 1);
+        double half = SIGN * end / PIXELS;
+        for (boolean isWon : List.of(false, true)) {
+            double drawnTo = -1;
+            for (var election : elections) {
+                double x = HealthMap.seconds(election.at);
+                if (election.isWon == isWon && x >= drawnTo) {
+                    drawnTo = x + half;
+                    var ink = isWon ? Ink.TEXT : Ink.BAD;
+                    plot.addAnnotation(
+                            Mark.caption(x - half, x + half, y, y + 1, ink, sign(isWon)));
+                }
+            }
+        }
+    }
+
+    private static void box(
+            XYPlot plot, double y, Reign reign, Ink ink, Ink inLetter, String does) {
+        double x1 = HealthMap.seconds(reign.from);
+        double x2 = HealthMap.seconds(reign.to);
+        var title = reign.title(does) + HealthMap.span(reign.from, reign.to);
+        plot.addAnnotation(Mark.box(x1, x2, y + 0.14, y + 0.86, ink, 1.4, title));
+        // A separator, because one leader may follow another without a gap.
+        plot.addAnnotation(Mark.line(x1, y + 0.14, x1, y + 0.86, Ink.TEXT, 1));
+        reign.lead.ifPresent(who ->
+                plot.addAnnotation(
+                        Mark.caption(x1, x2, y + 0.14, y + 0.86, inLetter, who.toString())));
+    }
+
+    static String sign(boolean isWon) {
+        return isWon ? "▲" : "▽";
+    }
+
+    List<Legend> legend() {
+        var legend = new ArrayList<Legend>();
+        if (leaders.stream().anyMatch(reign -> reign.lead.isEmpty())) {
+            legend.add(Legend.box(Ink.GONE, "", "no leader"));
+        }
+        if (elections.stream().anyMatch(Election::isWon)) {
+            legend.add(Legend.letter(sign(true), Ink.TEXT, "elected"));
+        }
+        if (!elections.stream().allMatch(Election::isWon)) {
+            legend.add(Legend.letter(sign(false), Ink.BAD, "not elected"));
+        }
+        return legend;
+    }
+
+    /// CSV lines in the format of [Health#csv].
+    String csv() {
+        var csv = new StringBuilder();
+        leaders.forEach(reign -> reign.write(reign.lead.isEmpty() ? "truth" : "leads", csv));
+        pretenders.forEach(reign -> reign.write("believes to lead", csv));
+        for (var it : elections) {
+            var what = (it.isWon ? "won" : "failed") + " in term " + it.term;
+            Health.line(csv, it.candidate.name(), "", "election", what, it.at, it.at);
+        }
+        for (var view : views.views()) {
+            var what = view.first().view() + " with " + view.first().members();
+            Health.line(csv, "members", "", "view", what, view.from(), view.to());
+        }
+        return csv.toString();
+    }
+
+    private static final class Fold {
+        private final Leaders all;
+        private final List<Reign> leaders = new ArrayList<>();
+        private final Map<Lead, SimTime> pretending = new LinkedHashMap<>();
+        private final List<Reign> pretenders = new ArrayList<>();
+        private final List<Election> elections = new ArrayList<>();
+        private Optional<Lead> leader = Optional.empty();
+        private SimTime since = SimTime.ZERO;
+
+        Fold(Course course) {
+            all = course.leaders();
+            course.on(LeaderElected.class)
+                    .then((entry, it) ->
+                            elections.add(new Election(it.node(), it.term(), true, entry.time())));
+            course.on(ElectionFailed.class)
+                    .then((entry, it) ->
+                            elections.add(new Election(it.node(), it.term(), false, entry.time())));
+            all.onChange(entry -> {
+                lead(all.leader(), entry.time());
+                pretend(entry.time());
+            });
+        }
+
+        private void lead(Optional<Lead> next, SimTime now) {
+            if (!next.equals(leader)) {
+                end(now);
+                leader = next;
+                since = now;
+            }
+        }
+
+        private void end(SimTime now) {
+            if (now.isAfter(since)) {
+                leaders.add(new Reign(leader, since, now));
+            }
+        }
+
+        /// Updates the stale leaders. A new leader that is still gaining followers is not one.
+        private void pretend(SimTime now) {
+            leader.ifPresent(pretending::remove);
+            Set<Lead> those = new HashSet<>(); // asked for members, never iterated
+            for (var lead : all.leads()) {
+                if (!leader.equals(Optional.of(lead)) && !all.isPaused(lead.node())) {
+                    those.add(lead);
+                    pretending.putIfAbsent(lead, now);
+                }
+            }
+            for (var lead : List.copyOf(pretending.keySet())) {
+                if (!those.contains(lead)) {
+                    stop(lead, now);
+                }
+            }
+        }
+
+        private void stop(Lead lead, SimTime now) {
+            var from = pretending.remove(lead);
+            if (now.isAfter(from)) {
+                pretenders.add(new Reign(Optional.of(lead), from, now));
+            }
+        }
+
+        LeadershipLanes until(SimTime end, ViewRow views) {
+            end(end);
+            List.copyOf(pretending.keySet()).forEach(lead -> stop(lead, end));
+            return new LeadershipLanes(leaders, pretenders, elections, views);
+        }
+    }
+}

@@ -1,0 +1,462 @@
+package io.faultline.report.chart;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.model.cluster.Domain;
+import io.faultline.model.cluster.PartitionId;
+import io.faultline.model.observation.Observed.DownCause;
+import io.faultline.report.Phases;
+import io.faultline.report.Result;
+import io.faultline.report.json.Json;
+import io.faultline.report.text.Ranks;
+import io.faultline.report.verdict.Answer;
+
+import tools.jackson.core.JsonGenerator;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collector;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Serialises a run as JSON for the interactive timeline of its HTML report, which the timeline
+/// scripts draw: lanes of bars, client throughput and latency curves, findings, and events.
+///
+/// Times are in nanoseconds. A shard's bar is three numbers: colour, start and length. A group's
+/// bar has a fourth, the number of members. Any other bar also has a text and a title.
+public final class TimelineData {
+
+    /// Above this number of bars in a lane, each fault is drawn as a single bar.
+    private static final int MOST_OUTAGES = 3_000;
+
+    /// The maximum number of grouped shards that can be expanded into individual rows.
+    private static final int MOST_MEMBERS = 2_000;
+
+    private static final int MOST_FINDINGS = 200;
+    private static final int MOST_FACTS = 20;
+    private static final int MOST_LETTERS = 200;
+    private static final double NANOS = 1e9;
+
+    private static final Collector<Bar, ?, Map<String, List<Bar>>> BY_LANE =
+            Collectors.groupingBy(Bar::lane, LinkedHashMap::new, Collectors.toList());
+
+    private final Result result;
+    private final SimTime end;
+    private final JsonGenerator json;
+    private final Map<PartitionId, List<Recoveries.Episode>> recoveries;
+
+    private TimelineData(Result result, JsonGenerator json) {
+        this.result = result;
+        this.end = result.outcome().clock();
+        this.json = json;
+        this.recoveries =
+                Recoveries.of(result).episodes().stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        Recoveries.Episode::partition,
+                                        TreeMap::new,
+                                        Collectors.toList()));
+    }
+
+    /// The data as JSON that is safe to embed in a `script` element.
+    public static String data(Result result) {
+        return data(result, ClusterMap.of(result));
+    }
+
+    /// The data as JSON that is safe to embed in a `script` element.
+    ///
+    /// @param cluster the cluster diagram's data, if the run had shards
+    public static String data(Result result, Optional<ClusterMap> cluster) {
+        var out = new ByteArrayOutputStream();
+        try (var json = Json.compact(out)) {
+            new TimelineData(result, json).write(cluster);
+        }
+        // Nothing in it may end the element, or begin a comment.
+        return out.toString(StandardCharsets.UTF_8).replace("<", "\\u003c");
+    }
+
+    private void write(Optional<ClusterMap> cluster) {
+        var trace = result.reading();
+        var health = Health.of(result);
+        json.writeStartObject();
+        json.writeNumberProperty("end", end.nanos());
+        json.writeStringProperty("who", result.authority().orElse(""));
+        array("inks", () -> List.of(Ink.values()).forEach(ink -> json.writeString(ink.cssName())));
+        array(
+                "lanes",
+                () -> {
+                    phases(result.phases());
+                    leaders(LeadershipLanes.of(result));
+                    faults(health);
+                    disputes();
+                    violations();
+                    quorum(health);
+                    pauses(health);
+                    any(
+                            "belief",
+                            "circuit breakers",
+                            OpenBreakers.of(trace, end),
+                            it -> new Piece(Ink.FAILED, it.from(), it.to(), "open", it.title()));
+                });
+        var groups = ShardGroup.of(health.rows(), end);
+        int troubled =
+                groups.stream()
+                        .filter(TimelineData::isTroubledGroup)
+                        .mapToInt(group -> group.members().size())
+                        .sum();
+        array(
+                "rows",
+                () -> {
+                    var kinds = Domains.of(result).kinds();
+                    for (var group : groups) {
+                        row(group, kinds, troubled <= MOST_MEMBERS && isTroubledGroup(group));
+                    }
+                });
+        findings();
+        rates(ClientTimeSeries.of(trace, end));
+        cluster.ifPresent(map -> {
+            json.writeName("cluster");
+            map.write(json);
+        });
+        json.writeName("events");
+        new EventListEncoder(trace).write(json);
+        json.writeEndObject();
+    }
+
+    private static boolean isTroubledGroup(ShardGroup group) {
+        var first = group.members().getFirst();
+        return !group.isAlone() && !(first.beliefs().isEmpty() && first.downs().isEmpty());
+    }
+
+    private void array(String name, Runnable content) {
+        json.writeName(name);
+        json.writeStartArray();
+        content.run();
+        json.writeEndArray();
+    }
+
+    /// A bar with a label and a tooltip.
+    private record Piece(Ink ink, SimTime from, SimTime to, String text, String title) {}
+
+    private void lane(String kind, String name, List<Piece> pieces) {
+        json.writeStartObject();
+        json.writeStringProperty("kind", kind);
+        json.writeStringProperty("name", name);
+        array(
+                "bars",
+                () -> {
+                    for (var piece : pieces) {
+                        bar(piece.ink, piece.from, piece.to);
+                        json.writeString(piece.text);
+                        json.writeString(piece.title);
+                    }
+                });
+        json.writeEndObject();
+    }
+
+    /// Writes a lane unless it is empty.
+    private <T> void any(String kind, String name, List<T> all, Function<T, Piece> piece) {
+        if (!all.isEmpty()) {
+            lane(kind, name, all.stream().map(piece).toList());
+        }
+    }
+
+    private void bar(Ink ink, SimTime from, SimTime to) {
+        json.writeNumber(ink.ordinal());
+        json.writeNumber(from.nanos());
+        json.writeNumber(to.nanos() - from.nanos());
+    }
+
+    private void phases(Phases phases) {
+        lane(
+                "phases",
+                "phase",
+                Stream.of(
+                                phase("warm-up", SimTime.ZERO, phases.chaos()),
+                                phase("chaos", phases.chaos(), phases.quiet()),
+                                phase("quiet", phases.quiet(), phases.verify()),
+                                phase("verify", phases.verify(), phases.end()))
+                        .filter(phase -> phase.from.isBefore(phase.to))
+                        .toList());
+    }
+
+    /// A run can end before its last phase does.
+    private Piece phase(String name, SimTime from, SimTime to) {
+        return new Piece(Ink.PHASE, from, to.isAfter(end) ? end : to, name, name);
+    }
+
+    private void leaders(LeadershipLanes reigns) {
+        any(
+                "leadership",
+                "view",
+                reigns.views().views(),
+                it -> new Piece(Ink.PHASE, it.from(), it.to(), it.label(), it.title()));
+        if (reigns.isEmpty()) {
+            return;
+        }
+        any(
+                "leadership",
+                "leader",
+                reigns.leaders(),
+                it -> reign(it, it.lead().isPresent() ? Ink.HEALTHY : Ink.GONE, " was leader"));
+        any(
+                "leadership",
+                "stale leader",
+                reigns.pretenders(),
+                it -> reign(it, Ink.SUSPECTED, " was a stale leader"));
+        any(
+                "leadership",
+                "elections",
+                reigns.elections(),
+                it ->
+                        new Piece(
+                                it.isWon() ? Ink.TEXT : Ink.BAD,
+                                it.at(),
+                                it.at(),
+                                LeadershipLanes.sign(it.isWon()),
+                                "%s was %selected in term %s"
+                                        .formatted(
+                                                it.candidate(),
+                                                it.isWon() ? "" : "not ",
+                                                it.term())));
+    }
+
+    private static Piece reign(LeadershipLanes.Reign reign, Ink ink, String does) {
+        var text = reign.lead().map(Object::toString).orElse("");
+        return new Piece(ink, reign.from(), reign.to(), text, reign.title(does));
+    }
+
+    private void faults(Health health) {
+        var faults =
+                Bars.of(health, result).stream()
+                        .filter(bar -> bar.look() == Bar.Look.FAULT)
+                        .collect(BY_LANE);
+        faults.forEach((name, bars) ->
+                lane(
+                        "faults",
+                        name,
+                        bars.size() <= MOST_OUTAGES
+                                ? bars.stream().map(bar -> piece(Ink.FAULT, bar)).toList()
+                                : bars.stream()
+                                        .map(Bar::whole)
+                                        .distinct()
+                                        .limit(MOST_OUTAGES)
+                                        .map(span ->
+                                                new Piece(
+                                                        Ink.FAULT,
+                                                        time(span.from()),
+                                                        time(span.to()),
+                                                        "",
+                                                        span.title()))
+                                        .toList()));
+    }
+
+    private void disputes() {
+        OwnershipDisputes.of(result).stream()
+                .collect(BY_LANE)
+                .forEach(
+                        (name, bars) -> any("truth", name, bars, bar -> piece(Ink.SUSPECTED, bar)));
+    }
+
+    private static Piece piece(Ink ink, Bar bar) {
+        return new Piece(ink, time(bar.from()), time(bar.to()), bar.label(), bar.title());
+    }
+
+    private static SimTime time(double seconds) {
+        return new SimTime(Math.round(seconds * NANOS));
+    }
+
+    /// Marks the first violation of each expectation that has a witnessing observation.
+    private void violations() {
+        var witnessed =
+                result.verdict().judgements().stream()
+                        .filter(judgement -> judgement.answer() == Answer.VIOLATED)
+                        .filter(judgement -> judgement.witness().isPresent())
+                        .toList();
+        any(
+                "findings",
+                "violated",
+                witnessed,
+                it -> {
+                    var at = result.trace().get(it.witness().getAsInt()).time();
+                    return new Piece(Ink.BAD, at, at, "✕", it.name() + ": " + it.remark());
+                });
+    }
+
+    /// The quorum lanes: the ground truth and each controller's view.
+    private void quorum(Health health) {
+        spans(
+                "truth",
+                "majority",
+                Ink.GONE,
+                health.majorityGone(),
+                "no majority",
+                "majority actually lost");
+        noQuorum("quorum", health.believer(), health.quorumLost());
+        health.views().forEach((who, lost) -> noQuorum("quorum, " + who, who, lost));
+        any(
+                "truth",
+                "coordinator",
+                health.coordinator(),
+                it ->
+                        new Piece(
+                                HealthMap.ink(it.what()),
+                                it.from(),
+                                it.to(),
+                                "",
+                                "the coordinator was actually " + HealthMap.words(it.what())));
+    }
+
+    private void noQuorum(String name, String who, List<Health.Span<String>> lost) {
+        var title = who + " considered the quorum lost";
+        spans("belief", name, Ink.FAILED, lost, "no quorum", title);
+    }
+
+    /// The script also draws these pauses on each shard's row.
+    private void pauses(Health health) {
+        spans(
+                "truth",
+                "operations",
+                Ink.GONE,
+                health.paused(),
+                "paused",
+                "all shards reject operations during a recovery");
+    }
+
+    private void spans(
+            String kind,
+            String name,
+            Ink ink,
+            List<Health.Span<String>> all,
+            String text,
+            String title) {
+        any(kind, name, all, it -> new Piece(ink, it.from(), it.to(), text, title));
+    }
+
+    private void row(ShardGroup group, List<Domain> kinds, boolean withMembers) {
+        json.writeStartObject();
+        json.writeStringProperty("name", group.name());
+        var place = kinds.stream().map(group.place()::in).filter(name -> !name.isEmpty()).toList();
+        json.writeStringProperty("place", String.join(" · ", place));
+        if (group.isAlone()) {
+            array("bars", () -> bars(group.members().getFirst()));
+            json.writeEndObject();
+            return;
+        }
+        var who = Ranks.inWords(group.members().stream().map(Health.Row::partition).toList());
+        json.writeStringProperty("story", group.story());
+        json.writeNumberProperty("size", group.members().size());
+        json.writeStringProperty(
+                "who",
+                who.length() <= MOST_LETTERS
+                        ? who
+                        : who.substring(0, who.lastIndexOf(' ', MOST_LETTERS)) + " …");
+        array(
+                "bars",
+                () -> {
+                    group.believed(false, end).forEach(share -> share(Ink.SUSPECTED, share));
+                    group.believed(true, end).forEach(share -> share(Ink.FAILED, share));
+                    for (var cause : DownCause.values()) {
+                        group.down(cause, end).forEach(share -> share(HealthMap.ink(cause), share));
+                    }
+                });
+        if (withMembers) {
+            array(
+                    "members",
+                    () -> {
+                        for (var member : group.members()) {
+                            json.writeString(member.partition().toString());
+                            json.writeStartArray();
+                            bars(member);
+                            json.writeEndArray();
+                        }
+                    });
+        }
+        json.writeEndObject();
+    }
+
+    private void share(Ink ink, Health.Span<Integer> share) {
+        bar(ink, share.from(), share.to());
+        json.writeNumber(share.what());
+    }
+
+    private void bars(Health.Row row) {
+        for (var belief : row.beliefs()) {
+            bar(Ink.valueOf(belief.what().name()), belief.from(), belief.to());
+        }
+        row.refusals().forEach(refusal -> bar(Ink.HALTED, refusal.from(), refusal.to()));
+        for (var down : row.downs()) {
+            bar(HealthMap.ink(down.what()), down.from(), down.to());
+        }
+        for (var episode : recoveries.getOrDefault(row.partition(), List.of())) {
+            for (var step : episode.steps()) {
+                bar(Ink.valueOf(step.activity().name()), step.from(), step.to());
+            }
+            for (var last : episode.ends()) {
+                if (last.how() != Recoveries.How.SUCCEEDED) {
+                    var ink = last.how() == Recoveries.How.FAILED ? Ink.BAD : Ink.TEXT;
+                    bar(ink, last.at(), last.at());
+                }
+            }
+        }
+    }
+
+    private void findings() {
+        array(
+                "findings",
+                () -> {
+                    var shown = result.findings().stream().limit(MOST_FINDINGS).toList();
+                    for (var finding : shown) {
+                        json.writeStartObject();
+                        json.writeStringProperty("label", finding.label());
+                        json.writeBooleanProperty("certain", finding.isCertain());
+                        json.writeNumberProperty("from", finding.from().nanos());
+                        json.writeNumberProperty("to", finding.to().nanos());
+                        json.writeNumberProperty("witness", finding.witness());
+                        json.writeStringProperty("sentence", finding.sentence());
+                        array(
+                                "facts",
+                                () ->
+                                        finding.certificate().facts().stream()
+                                                .limit(MOST_FACTS)
+                                                .forEach(fact -> {
+                                                    json.writeNumber(fact.entry());
+                                                    json.writeString(fact.text());
+                                                }));
+                        json.writeEndObject();
+                    }
+                });
+    }
+
+    private void rates(ClientTimeSeries rates) {
+        if (rates.isEmpty()) {
+            return;
+        }
+        json.writeName("rates");
+        json.writeStartObject();
+        json.writeNumberProperty("window", rates.window().nanos());
+        array("done", () -> numbers(rates.done()));
+        array("failed", () -> numbers(rates.failed()));
+        array("median", () -> numbers(rates.median()));
+        array("tail", () -> numbers(rates.tail()));
+        json.writeEndObject();
+    }
+
+    private void numbers(int... numbers) {
+        for (int number : numbers) {
+            json.writeNumber(number);
+        }
+    }
+
+    /// Writes nanoseconds as microseconds.
+    private void numbers(long... numbers) {
+        for (long number : numbers) {
+            json.writeNumber(number < 0 ? -1 : number / 1000);
+        }
+    }
+}

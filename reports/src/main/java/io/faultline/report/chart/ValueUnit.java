@@ -1,0 +1,39 @@
+package io.faultline.report.chart;
+
+import io.faultline.report.text.Quantity;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+
+/// The unit of a charted value (duration, fraction or count), which determines how it is formatted.
+public enum ValueUnit {
+    /// A span of time, in nanoseconds.
+    TIME,
+    /// A fraction of a whole.
+    SHARE,
+    /// A count, or a mean of counts.
+    NUMBER;
+
+    private static final MathContext DIGITS = new MathContext(3);
+    private static final double FRACTIONS = 1000;
+
+    /// Formats a value in this unit.
+    public String text(double value) {
+        return switch (this) {
+            case TIME -> Quantity.time(Math.round(value));
+            case SHARE -> Quantity.share(value);
+            case NUMBER ->
+                    Math.abs(value) >= FRACTIONS || value == Math.rint(value)
+                            ? Quantity.count(Math.round(value))
+                            : BigDecimal.valueOf(value)
+                                    .round(DIGITS)
+                                    .stripTrailingZeros()
+                                    .toPlainString();
+        };
+    }
+
+    /// Formats a value without trailing zeros, for axis labels.
+    String label(double value) {
+        return text(value).replaceFirst("\\.0+(?=s$)", "").replaceFirst("(\\.\\d*?)0+(?=s$)", "$1");
+    }
+}

@@ -1,0 +1,148 @@
+package io.faultline.report.course;
+
+import io.faultline.kernel.Trace;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.cluster.PartitionId;
+import io.faultline.model.cluster.PartitionStatus;
+import io.faultline.model.observation.MemberObserved.SelfStopped;
+import io.faultline.model.observation.Observed.FaultHealed;
+import io.faultline.model.observation.Observed.FaultInjected;
+import io.faultline.model.observation.Observed.NodeCrashed;
+import io.faultline.model.observation.Observed.NodeRestarted;
+import io.faultline.model.observation.Observed.NodeResumed;
+import io.faultline.model.observation.Observed.NodeStopped;
+import io.faultline.model.observation.Observed.PartitionDown;
+import io.faultline.model.observation.Observed.PartitionUp;
+import io.faultline.model.observation.Observed.StatusChanged;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.Function;
+
+/// Tracks, while a trace is replayed, which injected fault is responsible for each shard's outage
+/// when faults overlap.
+///
+/// The fault that takes a shard down is responsible until another fault crashes its node, or until
+/// it ends while a later fault keeps the shard down. A declared failure stays with the fault that
+/// was responsible at the declaration, whatever hits the shard during its recovery.
+final class FaultBlameTracker {
+
+    private final Course course;
+    private final SequencedMap<InjectionId, Trace.Entry> active = new LinkedHashMap<>();
+    private final Map<PartitionId, Trace.Entry> down = new HashMap<>();
+    private final Map<PartitionId, Trace.Entry> takeovers = new HashMap<>();
+    private final Map<PartitionId, FaultInjected> responsible = new HashMap<>();
+    private final Map<PartitionId, Optional<String>> ofFailure = new HashMap<>();
+    private final Set<PartitionId> failed = new HashSet<>();
+
+    FaultBlameTracker(Course course, Function<NodeId, List<PartitionId>> hosted) {
+        this.course = course;
+        course.on(FaultInjected.class).then((entry, it) -> active.put(InjectionId.of(it), entry));
+        course.on(FaultHealed.class).then((_, it) -> healed(InjectionId.of(it)));
+        course.on(PartitionDown.class).then((entry, it) -> lost(entry, it.partition()));
+        course.on(PartitionUp.class)
+                .then((_, it) -> {
+                    down.remove(it.partition());
+                    takeovers.remove(it.partition());
+                });
+        course.on(NodeCrashed.class).then((entry, it) -> crashed(entry, hosted.apply(it.node())));
+        course.on(NodeStopped.class).then((entry, it) -> crashed(entry, hosted.apply(it.node())));
+        course.on(NodeResumed.class).then((_, it) -> released(hosted.apply(it.node())));
+        course.on(NodeRestarted.class).then((_, it) -> released(hosted.apply(it.node())));
+        course.on(StatusChanged.class).then((_, it) -> changed(it.partition(), it.to()));
+    }
+
+    Optional<String> kind(PartitionId partition) {
+        return ofFailure.getOrDefault(partition, current(partition));
+    }
+
+    Optional<Trace.Entry> takeover(PartitionId partition) {
+        return Optional.ofNullable(takeovers.get(partition));
+    }
+
+    private Optional<String> current(PartitionId partition) {
+        return Optional.ofNullable(responsible.get(partition)).map(FaultInjected::kind);
+    }
+
+    private void changed(PartitionId partition, PartitionStatus to) {
+        if (to == PartitionStatus.FAILED) {
+            failed.add(partition);
+            ofFailure.put(partition, current(partition));
+        } else if (!failed.remove(partition) || to == PartitionStatus.SUSPECTED) {
+            ofFailure.remove(partition);
+        }
+    }
+
+    private void lost(Trace.Entry entry, PartitionId partition) {
+        down.put(partition, entry);
+        if (!failed.contains(partition)) {
+            ofFailure.remove(partition);
+        }
+        behind(entry).ifPresent(fault -> responsible.put(partition, fault));
+    }
+
+    /// A node that stops itself, or is killed by its health checks, does so because of the fault
+    /// that is already responsible.
+    private void crashed(Trace.Entry entry, List<PartitionId> partitions) {
+        if (entry.cause() != Trace.NO_CAUSE
+                && course.trace().get(entry.cause()).what() instanceof SelfStopped) {
+            return;
+        }
+        for (var partition : partitions) {
+            if (down.containsKey(partition)) {
+                behind(entry).ifPresent(fault -> handOver(partition, fault, entry));
+            }
+        }
+    }
+
+    private void healed(InjectionId strike) {
+        active.remove(strike);
+        released(
+                down.keySet().stream()
+                        .filter(responsible::containsKey)
+                        .filter(it -> InjectionId.of(responsible.get(it)).equals(strike))
+                        .toList());
+    }
+
+    /// If the shards are still down after this instant, a later fault is the reason.
+    private void released(Collection<PartitionId> partitions) {
+        course.afterwards(() -> partitions.stream().filter(down::containsKey).forEach(this::pass));
+    }
+
+    private void pass(PartitionId partition) {
+        var since = down.get(partition).time();
+        for (var entry : active.sequencedValues().reversed()) {
+            if (entry.time().isBefore(since)) {
+                return;
+            }
+            var fault = (FaultInjected) entry.what();
+            if (!fault.equals(responsible.get(partition)) && fault.targets().contains(partition)) {
+                handOver(partition, fault, entry);
+                return;
+            }
+        }
+    }
+
+    private void handOver(PartitionId partition, FaultInjected fault, Trace.Entry entry) {
+        if (!fault.equals(responsible.put(partition, fault))) {
+            takeovers.put(partition, entry);
+        }
+    }
+
+    private Optional<FaultInjected> behind(Trace.Entry entry) {
+        for (var at = entry; at.cause() != Trace.NO_CAUSE; ) {
+            at = course.trace().get(at.cause());
+            if (at.what() instanceof FaultInjected fault) {
+                return Optional.of(fault);
+            }
+        }
+        return Optional.empty();
+    }
+}

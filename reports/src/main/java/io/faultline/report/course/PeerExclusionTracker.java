@@ -1,0 +1,81 @@
+package io.faultline.report.course;
+
+import io.faultline.kernel.Trace;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.observation.Observed.NodeCrashed;
+import io.faultline.model.observation.Observed.NodeStopped;
+import io.faultline.model.observation.PeerObserved.PeersExcluded;
+import io.faultline.model.observation.PeerObserved.PeersReadmitted;
+import io.faultline.model.observation.PeerObserved.Remedy;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/// Tracks, while a trace is replayed, which peers have excluded which others under the majority
+/// rule. Two peers that have excluded each other both act as the majority, which is a split brain.
+public final class PeerExclusionTracker {
+
+    private final List<BiConsumer<Trace.Entry, NodeId>> readers = new ArrayList<>();
+    private final Map<NodeId, Set<NodeId>> without = new HashMap<>(); // the order does not matter
+
+    PeerExclusionTracker(Course course) {
+        if (!course.has(PeersExcluded.class)) {
+            return;
+        }
+        on(
+                course,
+                PeersExcluded.class,
+                PeersExcluded::peer,
+                it -> {
+                    if (it.remedy() == Remedy.MAJORITY_RULE) {
+                        without.computeIfAbsent(it.peer(), _ -> new HashSet<>()).addAll(it.nodes());
+                    }
+                });
+        on(
+                course,
+                PeersReadmitted.class,
+                PeersReadmitted::peer,
+                it -> it.nodes().forEach(without.getOrDefault(it.peer(), new HashSet<>())::remove));
+        on(course, NodeCrashed.class, NodeCrashed::node, it -> without.remove(it.node()));
+        on(course, NodeStopped.class, NodeStopped::node, it -> without.remove(it.node()));
+    }
+
+    private <O> void on(Course course, Class<O> kind, Function<O, NodeId> peer, Consumer<O> learn) {
+        course.on(kind)
+                .then((entry, what) -> {
+                    learn.accept(what);
+                    readers.forEach(it -> it.accept(entry, peer.apply(what)));
+                });
+    }
+
+    /// Registers a listener for every peer whose set of excluded peers may have changed.
+    public void onChange(BiConsumer<Trace.Entry, NodeId> reader) {
+        readers.add(reader);
+    }
+
+    /// Whether a peer has excluded any others.
+    public boolean isApart(NodeId peer) {
+        return !without.getOrDefault(peer, Set.of()).isEmpty();
+    }
+
+    /// Whether two peers have excluded each other.
+    public boolean areRivals(NodeId one, NodeId other) {
+        return without.getOrDefault(one, Set.of()).contains(other)
+                && without.getOrDefault(other, Set.of()).contains(one);
+    }
+
+    /// Whether any two peers have excluded each other.
+    public boolean hasRivals() {
+        return without.entrySet().stream()
+                .anyMatch(peer ->
+                        peer.getValue().stream()
+                                .anyMatch(other -> areRivals(peer.getKey(), other)));
+    }
+}

@@ -1,0 +1,48 @@
+package io.faultline.report.course;
+
+import io.faultline.kernel.Trace;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.cluster.PartitionId;
+import io.faultline.model.observation.Observed.PartitionPlaced;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Tracks, while a trace is replayed, which node hosts each shard and which fault is to blame for
+/// the shard's latest outage (see [FaultBlameTracker]).
+public final class PlacementTracker {
+
+    private final Map<PartitionId, PartitionPlaced> places = new HashMap<>();
+    private final Map<NodeId, List<PartitionId>> hosted = new HashMap<>();
+    private final FaultBlameTracker blame;
+
+    PlacementTracker(Course course) {
+        course.on(PartitionPlaced.class)
+                .then((_, placed) -> {
+                    places.put(placed.partition(), placed);
+                    hosted.computeIfAbsent(placed.node(), _ -> new ArrayList<>())
+                            .add(placed.partition());
+                });
+        blame = new FaultBlameTracker(course, node -> hosted.getOrDefault(node, List.of()));
+    }
+
+    /// The placement of a shard; empty if the trace covers only a part of the system.
+    public Optional<PartitionPlaced> of(PartitionId partition) {
+        return Optional.ofNullable(places.get(partition));
+    }
+
+    /// The kind of the fault that kept a shard down when it was declared failed, until its next
+    /// outage; otherwise the kind of the fault that last kept it down, if any.
+    public Optional<String> fault(PartitionId partition) {
+        return blame.kind(partition);
+    }
+
+    /// The entry at which a later fault took over from the fault that took a shard down; empty if
+    /// the shard is up or no fault has taken over.
+    public Optional<Trace.Entry> takeover(PartitionId partition) {
+        return blame.takeover(partition);
+    }
+}

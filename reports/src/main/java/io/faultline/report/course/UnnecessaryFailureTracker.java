@@ -1,0 +1,92 @@
+package io.faultline.report.course;
+
+import io.faultline.kernel.Trace;
+import io.faultline.model.cluster.PartitionId;
+import io.faultline.model.cluster.PartitionStatus;
+import io.faultline.model.observation.Observed.ActionTaken;
+import io.faultline.model.observation.Observed.AttemptFinished;
+import io.faultline.model.observation.Observed.EntitiesMoved;
+import io.faultline.model.observation.Observed.FaultHealed;
+import io.faultline.model.observation.Observed.FaultInjected;
+import io.faultline.model.observation.Observed.FaultTookEffect;
+import io.faultline.model.observation.Observed.PartitionUp;
+import io.faultline.model.observation.Observed.PhaseEntered;
+import io.faultline.model.observation.Observed.StatusChanged;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+
+/// Finds unnecessary failure declarations in a trace: the shard was actually down when it was
+/// declared failed, but came back by itself before its recovery had helped.
+///
+/// A recovery helps from the end of its first attempt that succeeds, or that at least moves some of
+/// the shard's entities to other shards. Until then nobody serves them, and the system is no better
+/// off than if it had waited. The reason for the delay is irrelevant: a wait for a permit or for
+/// operations in flight, a missing quorum, or a failed attempt.
+///
+/// A shard comes back by itself if the fault that took it down ends, such as a pause, a restart or
+/// a network partition. A node started by an operator or by any shard's recovery does not count.
+public final class UnnecessaryFailureTracker {
+
+    private final Course course;
+    private final List<BiConsumer<Trace.Entry, Trace.Entry>> readers = new ArrayList<>();
+    private final Map<PartitionId, Trace.Entry> unaided = new HashMap<>();
+    private final Set<PartitionId> lookedAfter = new HashSet<>();
+
+    UnnecessaryFailureTracker(Course course) {
+        this.course = course;
+        var truth = course.truth();
+        course.on(PartitionUp.class).then(this::up);
+        course.on(StatusChanged.class)
+                .then((entry, change) -> {
+                    unaided.remove(change.partition());
+                    lookedAfter.remove(change.partition());
+                    if (change.to() == PartitionStatus.FAILED && truth.isDown(change.partition())) {
+                        unaided.put(change.partition(), entry);
+                    }
+                });
+        course.on(EntitiesMoved.class).then((_, moved) -> lookedAfter.add(moved.from()));
+        course.on(AttemptFinished.class)
+                .then((_, attempt) -> {
+                    if (attempt.succeeded() || lookedAfter.contains(attempt.partition())) {
+                        unaided.remove(attempt.partition());
+                    }
+                });
+    }
+
+    /// Registers a listener for unnecessary failures. It receives the entry at which the shard came
+    /// back, and the entry at which it had been declared failed.
+    public void onUnnecessary(BiConsumer<Trace.Entry, Trace.Entry> reader) {
+        readers.add(reader);
+    }
+
+    private void up(Trace.Entry entry, PartitionUp back) {
+        var declared = unaided.remove(back.partition());
+        if (declared != null && isByItself(entry)) {
+            readers.forEach(it -> it.accept(entry, declared));
+        }
+    }
+
+    /// Whether the causal chain reaches a fault before a recovery or an operator.
+    private boolean isByItself(Trace.Entry up) {
+        for (var at = up; at.cause() != Trace.NO_CAUSE; ) {
+            at = course.trace().get(at.cause());
+            // A recovery by any controller counts.
+            switch (Aside.open(at.what())) {
+                case FaultInjected _, FaultTookEffect _, FaultHealed _ -> {
+                    return true;
+                }
+                case PhaseEntered _, ActionTaken _ -> {
+                    return false;
+                }
+                default -> {}
+            }
+        }
+        return false;
+    }
+}

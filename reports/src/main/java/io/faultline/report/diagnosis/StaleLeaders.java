@@ -1,0 +1,238 @@
+package io.faultline.report.diagnosis;
+
+import io.faultline.kernel.Observation;
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Trace;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.observation.ElectionObserved.LeaderElected;
+import io.faultline.model.observation.ElectionObserved.LeaderSteppedDown;
+import io.faultline.model.observation.ElectionObserved.LeaseExpired;
+import io.faultline.model.observation.ElectionObserved.LeaseGranted;
+import io.faultline.model.observation.Observed.LockGranted;
+import io.faultline.model.observation.Observed.MandateTaken;
+import io.faultline.model.observation.Observed.NodeCrashed;
+import io.faultline.model.observation.Observed.NodePaused;
+import io.faultline.model.observation.Observed.NodeResumed;
+import io.faultline.model.observation.Observed.NodeStopped;
+import io.faultline.model.observation.Observed.PhaseEntered;
+import io.faultline.model.recovery.Recovery;
+import io.faultline.report.course.Aside;
+import io.faultline.report.course.Course;
+import io.faultline.report.course.Leaders;
+import io.faultline.report.course.Leaders.Lead;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Finds stale leaders in a trace: members that still lead after a successor was elected or their
+/// lease expired. Also finds conflicts, in which two leaders share a term or both act. A
+/// controller's actions are attributed to the leader of the term in which it took charge.
+final class StaleLeaders {
+
+    private final Leaders leaders;
+    private final Map<Long, Trace.Entry> terms = new HashMap<>(); // looked up, never iterated
+    private final Map<String, Long> mandates = new HashMap<>(); // looked up, never iterated
+    private final Map<Lead, Reign> reigns = new LinkedHashMap<>();
+    private final List<Pretence> pretences = new ArrayList<>();
+    private final List<Clash> clashes = new ArrayList<>();
+
+    /// A period in which a member was a stale leader.
+    ///
+    /// @param since the entry at which the period began
+    /// @param until the entry at which it ended, or the size of the trace
+    /// @param to the time at which it ended
+    /// @param isSucceeded whether a successor was elected; otherwise the lease had expired
+    record Pretence(Lead lead, int since, int until, SimTime to, boolean isSucceeded) {}
+
+    /// A conflict: two leaders of one term, or two leaders that both have followers and act.
+    ///
+    /// @param one the entry at which the first leader is elected or acts
+    /// @param other the later entry at which the second does
+    /// @param to when the conflict ended
+    record Clash(Lead first, int one, Lead second, int other, SimTime to) {}
+
+    /// A leader's activity since its election.
+    private static final class Reign {
+        private final int elected;
+        private int act = -1;
+        private int since = -1;
+        private boolean isSucceeded;
+        private final List<Clash> clashes = new ArrayList<>();
+
+        Reign(int elected) {
+            this.elected = elected;
+        }
+    }
+
+    private StaleLeaders(Course course) {
+        leaders = course.leaders();
+        course.onAll(Observation.class).then((entry, _) -> see(entry));
+    }
+
+    /// Analyses a whole run.
+    static StaleLeaders of(Trace trace, SimTime end) {
+        var course = new Course(trace);
+        var pretenders = new StaleLeaders(course);
+        course.read();
+        List.copyOf(pretenders.reigns.keySet())
+                .forEach(lead -> pretenders.end(lead, trace.size(), end));
+        return pretenders;
+    }
+
+    /// The periods of stale leadership, in the order in which they ended.
+    List<Pretence> pretences() {
+        return pretences;
+    }
+
+    /// The conflicts between leaders, in the order in which they ended.
+    List<Clash> clashes() {
+        return clashes;
+    }
+
+    /// The first entry at which a stale leader conflicts with another leader; if there is none, the
+    /// entry that ended the stale period.
+    int peace(Pretence pretence) {
+        return clashes.stream()
+                .filter(clash -> List.of(clash.first, clash.second).contains(pretence.lead))
+                .mapToInt(Clash::other)
+                .filter(clash -> clash >= pretence.since && clash < pretence.until)
+                .min()
+                .orElse(pretence.until);
+    }
+
+    private void see(Trace.Entry entry) {
+        switch (Aside.open(entry.what())) {
+            case LeaderElected(var node, var term) -> elected(new Lead(node, term), entry);
+            case LeaderSteppedDown(var node, _, _) -> end(node, entry);
+            case NodeCrashed(var node) -> end(node, entry);
+            case NodeStopped(var node) -> end(node, entry);
+            case NodePaused(var node) -> of(node).ifPresent(lead -> rest(lead, entry));
+            case NodeResumed(var node) -> of(node).ifPresent(lead -> goOn(lead, entry));
+            case LeaseExpired(var node, var term) -> pretend(new Lead(node, term), entry, false);
+            case LeaseGranted(var node, var term, _) -> renew(new Lead(node, term), entry);
+            case MandateTaken(var controller, var term) -> mandates.put(controller, term);
+            default -> {
+                if (isAct(entry)) {
+                    acting(entry).ifPresent(lead -> act(lead, entry));
+                }
+            }
+        }
+    }
+
+    private Optional<Lead> of(NodeId node) {
+        return reigns.keySet().stream().filter(lead -> lead.node().equals(node)).findFirst();
+    }
+
+    private void elected(Lead lead, Trace.Entry entry) {
+        end(lead.node(), entry);
+        reigns.put(lead, new Reign(entry.index()));
+        var before = terms.putIfAbsent(lead.term(), entry);
+        if (before != null && !((LeaderElected) before.what()).node().equals(lead.node())) {
+            var rival = new Lead(((LeaderElected) before.what()).node(), lead.term());
+            clash(rival, before.index(), lead, entry.index(), entry.time());
+        }
+        for (var other : List.copyOf(reigns.keySet())) {
+            if (other.term() < lead.term()) {
+                pretend(other, entry, true);
+            }
+        }
+    }
+
+    private void pretend(Lead lead, Trace.Entry entry, boolean isSucceeded) {
+        var reign = reigns.get(lead);
+        if (reign != null) {
+            reign.isSucceeded |= isSucceeded;
+            if (reign.since < 0 && !leaders.isPaused(lead.node())) {
+                reign.since = entry.index();
+            }
+        }
+    }
+
+    /// An expired lease may be renewed as long as no successor has been elected.
+    private void renew(Lead lead, Trace.Entry entry) {
+        var reign = reigns.get(lead);
+        if (reign != null && !reign.isSucceeded) {
+            rest(lead, entry);
+        }
+    }
+
+    /// Ends a stale period, because the leader's node is paused or its lease was renewed.
+    private void rest(Lead lead, Trace.Entry entry) {
+        var reign = reigns.get(lead);
+        if (reign.since >= 0) {
+            pretences.add(pretence(lead, reign, entry.index(), entry.time()));
+            reign.since = -1;
+        }
+    }
+
+    private void goOn(Lead lead, Trace.Entry entry) {
+        boolean isOld = reigns.keySet().stream().anyMatch(other -> other.term() > lead.term());
+        if (isOld) {
+            pretend(lead, entry, true);
+        }
+    }
+
+    private void end(NodeId node, Trace.Entry entry) {
+        of(node).ifPresent(lead -> end(lead, entry.index(), entry.time()));
+    }
+
+    private void end(Lead lead, int until, SimTime to) {
+        var reign = reigns.remove(lead);
+        if (reign.since >= 0) {
+            pretences.add(pretence(lead, reign, until, to));
+        }
+        for (var clash : reign.clashes) {
+            clashes.add(new Clash(clash.first, clash.one, clash.second, clash.other, to));
+            reigns.values().forEach(other -> other.clashes.remove(clash));
+        }
+    }
+
+    private static Pretence pretence(Lead lead, Reign reign, int until, SimTime to) {
+        return new Pretence(lead, reign.since, until, to, reign.isSucceeded);
+    }
+
+    private void act(Lead lead, Trace.Entry entry) {
+        var reign = reigns.get(lead);
+        reign.act = entry.index();
+        for (var other : List.copyOf(reigns.keySet())) {
+            var rival = reigns.get(other);
+            boolean isAgainst = rival.act >= reign.elected && reign.act >= rival.elected;
+            boolean isKnown =
+                    reign.clashes.stream()
+                            .anyMatch(it -> List.of(it.first, it.second).contains(other));
+            if (!other.equals(lead) && isAgainst && !isKnown) {
+                clash(other, rival.act, lead, entry.index(), entry.time());
+            }
+        }
+    }
+
+    private void clash(Lead first, int one, Lead second, int other, SimTime now) {
+        var clash = new Clash(first, one, second, other, now);
+        if (reigns.containsKey(first)) {
+            reigns.get(first).clashes.add(clash);
+            reigns.get(second).clashes.add(clash);
+        } else {
+            clashes.add(clash);
+        }
+    }
+
+    /// Whether the entry is a controller's action on failed shards.
+    private static boolean isAct(Trace.Entry entry) {
+        return Authorities.acts(entry)
+                || Aside.open(entry.what()) instanceof LockGranted
+                || Aside.open(entry.what()) instanceof PhaseEntered;
+    }
+
+    /// The leader behind an action, if that leader has followers.
+    private Optional<Lead> acting(Trace.Entry entry) {
+        var term = mandates.get(Recovery.controllerOf(entry.actor()));
+        return reigns.keySet().stream()
+                .filter(lead -> term != null && lead.term() == term)
+                .filter(leaders::isFollowed)
+                .findFirst();
+    }
+}

@@ -1,0 +1,97 @@
+package io.faultline.report.html;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/// Renders the interactive timelines of several runs in one HTML report, synchronised to the same
+/// time range and cursor. Also assembles the timeline script for the report of a single run.
+///
+/// @param runs at least one
+/// @param alike the shards whose history is the same in all runs; their rows are collapsed
+public record SynchronizedTimelines(List<Told> runs, List<String> alike) {
+
+    /// The script files common to all timelines.
+    private static final List<String> PARTS =
+            List.of("data", "lanes", "drawing", "curves", "moving", "cluster", "moments");
+
+    /// The entry script of a single run's report, which also lists the run's events.
+    private static final String FOR_ONE = "search";
+
+    /// The entry script of a report with several runs.
+    private static final String FOR_SEVERAL = "several";
+
+    private static final String BEGIN = "<script type=\"application/json\" id=\"run-data\">";
+    private static final String END = "</script>";
+
+    /// One run's timeline.
+    ///
+    /// @param name the run's label
+    /// @param data the timeline's data, as JSON without any `<`
+    /// @param nanos when the run ended
+    public record Told(String name, String data, long nanos) {}
+
+    /// Extracts the timeline data from a run's HTML report, which an earlier version may have
+    /// written.
+    public static Optional<String> dataOf(String page) {
+        int begin = page.indexOf(BEGIN);
+        int end = page.indexOf(END, Math.max(0, begin));
+        return begin < 0 || end < 0
+                ? Optional.empty()
+                : Optional.of(page.substring(begin + BEGIN.length(), end).replace("<", "\\u003c"));
+    }
+
+    /// The script of a single run's report.
+    public static String scriptOfOne() {
+        return script(FOR_ONE, "\"\"");
+    }
+
+    /// Concatenates the script files into one private scope per run.
+    private static String script(String last, String runs) {
+        return IntStream.rangeClosed(0, PARTS.size())
+                .mapToObj(i -> i < PARTS.size() ? PARTS.get(i) : last)
+                .map(part -> Html.resource("timeline/" + part + ".js"))
+                .collect(
+                        Collectors.joining(
+                                "\n",
+                                "[" + runs + "].forEach(RUN => {\n\"use strict\";\n",
+                                "});\n"));
+    }
+
+    /// Renders a document with the styles and scripts that the timelines need.
+    public String page(String title, Consumer<Html> main) {
+        var ids =
+                IntStream.rangeClosed(1, runs.size())
+                        .mapToObj(i -> "\"-" + i + "\"")
+                        .collect(Collectors.joining(", "));
+        return Html.page(
+                title + " – Faultline",
+                Html.resource("report.css")
+                        + Html.resource("campaign.css")
+                        + Html.resource("timeline.css")
+                        + UPlot.style(),
+                List.of(UPlot.script(), script(FOR_SEVERAL, ids), Html.resource("campaign.js")),
+                Optional.empty(),
+                main);
+    }
+
+    /// Writes the timelines, one below the other.
+    public void write(Html html) {
+        long end = runs.stream().mapToLong(Told::nanos).max().orElseThrow();
+        for (int i = 0; i < runs.size(); i++) {
+            var run = runs.get(i);
+            html.write("<h3 class=\"run\">%s</h3>\n<div class=\"card live\" ", run.name());
+            html.write("id=\"live-%s\" data-end=\"%s\" ", i + 1, end);
+            html.write("data-alike=\"%s\"><noscript>", String.join(" ", alike));
+            html.raw(
+                    "The timeline requires JavaScript; the run's HTML report contains a static"
+                            + " version.");
+            html.write(
+                    "</noscript></div>\n<script type=\"application/json\" id=\"run-data-%s\">",
+                    i + 1);
+            html.raw(run.data() + "</script>\n");
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package io.faultline.report.impact;
+
+import static java.time.Duration.ZERO;
+
+import io.faultline.kernel.Trace;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.observation.BucketObserved.BucketLost;
+import io.faultline.model.observation.BucketObserved.BucketTaken;
+import io.faultline.model.observation.CheckpointObserved.StateRestored;
+import io.faultline.model.observation.DiskObserved.AnswersForgotten;
+import io.faultline.model.observation.PeerObserved.OperationsDiscarded;
+import io.faultline.model.observation.ReplicaObserved.KeyLost;
+import io.faultline.report.course.Course;
+
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/// Collects data loss from a trace for the impact report (lost buckets and keys, rolled-back work,
+/// forgotten acknowledged writes) and attributes each loss to a fault injection.
+final class DataLossTracker {
+
+    private final ShardStates states;
+    private final Attribution attribution;
+    private final Map<Log, BitSet> discarded = new HashMap<>(); // never iterated
+
+    /// The operations that one peer logged in one epoch.
+    private record Log(NodeId by, long epoch) {}
+
+    DataLossTracker(ShardStates states, Attribution attribution) {
+        this.states = states;
+        this.attribution = attribution;
+    }
+
+    void follow(Course course) {
+        var buckets = course.buckets();
+        course.on(BucketLost.class).then((at, _) -> wiped(at, new DataLoss(1, 0, 0, ZERO, ZERO)));
+        course.on(KeyLost.class).then((at, _) -> wiped(at, new DataLoss(0, 1, 0, ZERO, ZERO)));
+        course.on(BucketTaken.class)
+                .then((at, it) -> {
+                    if (buckets.lost().isPositive()) {
+                        var loss = new DataLoss(0, 0, 0, buckets.lost(), ZERO);
+                        lose(at, states.formerOwner(it.bucket()), loss);
+                    }
+                });
+        course.on(StateRestored.class)
+                .then((at, it) ->
+                        lose(
+                                at,
+                                states.of(it.partition()),
+                                new DataLoss(0, 0, 0, ZERO, it.lost())));
+        course.on(AnswersForgotten.class).then((at, it) -> forget(at, it.node(), it.answers()));
+        course.on(OperationsDiscarded.class).then(this::discard);
+    }
+
+    /// An operation that several peers discard counts once.
+    private void discard(Trace.Entry at, OperationsDiscarded range) {
+        var known =
+                discarded.computeIfAbsent(new Log(range.by(), range.epoch()), _ -> new BitSet());
+        int before = known.cardinality();
+        known.set(range.first(), range.last() + 1);
+        forget(at, range.peer(), known.cardinality() - before);
+    }
+
+    private void forget(Trace.Entry at, NodeId node, int count) {
+        lose(at, states.on(node).stream().findFirst(), new DataLoss(0, 0, count, ZERO, ZERO));
+    }
+
+    private void wiped(Trace.Entry at, DataLoss loss) {
+        add(attribution.cause(at).orElseGet(() -> attribution.latest(at.time().nanos())), loss);
+    }
+
+    private void lose(Trace.Entry at, Optional<Shard> shard, DataLoss loss) {
+        long now = at.time().nanos();
+        add(
+                shard.map(it -> states.charged(it, now)).orElseGet(() -> attribution.latest(now)),
+                loss);
+    }
+
+    private static void add(Injection fault, DataLoss loss) {
+        fault.lost = fault.lost.and(loss);
+    }
+}

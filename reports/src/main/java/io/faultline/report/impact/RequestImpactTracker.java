@@ -1,0 +1,193 @@
+package io.faultline.report.impact;
+
+import static io.faultline.report.impact.Injection.NOT_YET;
+
+import io.faultline.kernel.Trace;
+import io.faultline.model.cluster.PartitionId;
+import io.faultline.model.observation.Observed.OperationCompleted;
+import io.faultline.model.observation.Observed.OperationLost;
+import io.faultline.model.observation.Observed.OperationRejected;
+import io.faultline.model.observation.Observed.RetryAdmitted;
+import io.faultline.model.observation.ReplicaObserved.KeyRead;
+import io.faultline.model.observation.ReplicaObserved.KeyWritten;
+import io.faultline.model.observation.ReplicaObserved.ReadFailed;
+import io.faultline.model.observation.ReplicaObserved.WriteFailed;
+import io.faultline.model.observation.RequestObserved.RequestAnswered;
+import io.faultline.model.observation.RequestObserved.RequestFailed;
+import io.faultline.report.course.Course;
+
+import java.time.Duration;
+
+/// Counts client requests for the impact report and attributes the failed ones to faults. Also
+/// finds the outages that only clients see: a shard that is up, but fails every request or answers
+/// it later than the SLO.
+final class RequestImpactTracker {
+
+    /// Fewer bad requests in a row are bad luck, not an outage.
+    private static final int STREAK = 3;
+
+    private final ShardStates states;
+    private final Attribution attribution;
+    private final Outages outages;
+    private final long slo;
+    private long all;
+    private long failed;
+    private long lastKeyServed = NOT_YET;
+
+    RequestImpactTracker(
+            Course course,
+            ShardStates states,
+            Attribution attribution,
+            Outages outages,
+            Duration slo) {
+        this.states = states;
+        this.attribution = attribution;
+        this.outages = outages;
+        this.slo = slo.toNanos();
+        if (course.has(RequestAnswered.class) || course.has(RequestFailed.class)) {
+            course.on(RequestAnswered.class)
+                    .then((at, it) -> answered(at, it.partition(), it.latency()));
+            course.on(RequestFailed.class).then((at, it) -> failed(at, it.partition(), it.after()));
+        } else {
+            followOperations(course);
+        }
+        followKeys(course);
+    }
+
+    /// Clients without a timeout have operations in place of requests.
+    private void followOperations(Course course) {
+        course.on(OperationCompleted.class)
+                .then((at, it) -> answered(at, it.partition(), it.latency()));
+        course.on(OperationLost.class).then((at, it) -> failed(at, it.partition(), Duration.ZERO));
+        boolean areRetried = course.has(RetryAdmitted.class);
+        course.on(OperationRejected.class)
+                .then((at, it) -> {
+                    if (areRetried) {
+                        states.of(it.partition())
+                                .ifPresent(shard -> unserved(shard, at, at.time().nanos(), 0));
+                    } else {
+                        failed(at, it.partition(), Duration.ZERO);
+                    }
+                });
+    }
+
+    /// Replicated keys belong to no shard. If they are all that clients ask for, a shard that is
+    /// down is an outage only if some of these requests fail meanwhile.
+    private void followKeys(Course course) {
+        boolean areAll = !course.has(OperationCompleted.class) && !course.has(OperationLost.class);
+        course.on(KeyWritten.class).then((at, _) -> keyServed(at, areAll));
+        course.on(KeyRead.class).then((at, _) -> keyServed(at, areAll));
+        course.on(WriteFailed.class).then((at, _) -> keyFailed(at));
+        course.on(ReadFailed.class).then((at, _) -> keyFailed(at));
+    }
+
+    private void keyServed(Trace.Entry at, boolean refutes) {
+        all++;
+        long now = at.time().nanos();
+        if (refutes && outages.lastOpened() >= lastKeyServed) {
+            states.all().stream()
+                    .filter(shard -> shard.isUnavailable)
+                    .forEach(shard -> shard.outage.isMasked = true);
+        }
+        lastKeyServed = now;
+    }
+
+    private void keyFailed(Trace.Entry at) {
+        all++;
+        failed++;
+        var fault = attribution.latest(at.time().nanos());
+        fault.failedRequests++;
+        boolean isCounted = false;
+        for (var shard : states.all()) {
+            if (shard.isUnavailable) {
+                shard.outage.isKeyFailed = true;
+                shard.outage.failedRequests += isCounted ? 0 : 1;
+                isCounted = true;
+            }
+        }
+    }
+
+    private void answered(Trace.Entry at, PartitionId id, Duration latency) {
+        all++;
+        var shard = states.of(id).orElse(null);
+        if (shard == null) {
+            return;
+        }
+        long now = at.time().nanos();
+        long asked = now - latency.toNanos();
+        if (now - asked > slo) {
+            unserved(shard, at, asked, 0);
+            return;
+        }
+        shard.streak = 0;
+        shard.lastServed = now;
+        var outage = shard.outage;
+        if (shard.isUnavailable) {
+            outage.wasServed |= asked > outage.from;
+        } else if (outage != null && outage.confirmed == NOT_YET) {
+            outage.confirmed = now;
+        }
+    }
+
+    private void failed(Trace.Entry at, PartitionId id, Duration after) {
+        all++;
+        failed++;
+        long asked = at.time().nanos() - after.toNanos();
+        states.of(id).ifPresent(shard -> unserved(shard, at, asked, 1).failedRequests++);
+    }
+
+    /// A request has failed, or was late.
+    ///
+    /// @param failures 1 if it failed, else 0
+    /// @return the fault that is charged with it
+    private Injection unserved(Shard shard, Trace.Entry at, long asked, int failures) {
+        var outage = shard.outage;
+        boolean isOngoing = outage != null && outage.confirmed == NOT_YET;
+        if (shard.isUnavailable || isOngoing || outage != null && asked <= outage.to) {
+            outage.failedRequests += failures;
+            if (!shard.isUnavailable && isOngoing) {
+                outage.to = Math.max(outage.to, asked);
+            }
+            return outage.fault();
+        }
+        var fault = states.charged(shard, at.time().nanos());
+        if (!fault.isInForce()) {
+            fault.lastActive = at.time().nanos(); // its aftermath continues
+        }
+        if (!shard.gaveAllAway && shard.down == null) {
+            lengthenStreak(shard, at, asked, failures, fault);
+        }
+        return fault;
+    }
+
+    private void lengthenStreak(
+            Shard shard, Trace.Entry at, long asked, int failures, Injection fault) {
+        if (shard.streak++ == 0) {
+            shard.streakFrom = asked;
+            shard.streakEntry = at.index();
+            shard.streakFailures = 0;
+        }
+        shard.streakFrom = Math.min(shard.streakFrom, asked);
+        shard.streakFailures += failures;
+        if (shard.streak == STREAK) {
+            var before = shard.outage;
+            boolean continues =
+                    before != null
+                            && shard.lastServed < before.to
+                            && shard.streakFrom - before.to <= slo;
+            var outage = outages.add(shard, shard.streakFrom, shard.streakEntry, fault, continues);
+            outage.to = Math.max(outage.to, asked);
+            outage.confirmed = NOT_YET;
+            outage.failedRequests += shard.streakFailures;
+            shard.streak = 0;
+        }
+    }
+
+    long all() {
+        return all;
+    }
+
+    long failed() {
+        return failed;
+    }
+}

@@ -1,0 +1,106 @@
+package io.faultline.report.invariant.history;
+
+import io.faultline.model.history.Operation;
+
+import java.util.List;
+import java.util.Optional;
+
+/// The client history of one object, such as a register, lock, set or queue: the calls that took
+/// effect or may have, in order of invocation. It is the input of the consistency checkers.
+record ObjectHistory(String object, Type type, List<Call> calls) {
+
+    enum Type {
+        REGISTER,
+        LOCK,
+        SET,
+        /// A collection from which clients take. It is a multiset, in no particular order.
+        QUEUE,
+        /// A register to which clients append.
+        LIST,
+        /// The scans of the copies of a set.
+        COPY,
+        BANK,
+        /// Lists that are used in transactions.
+        DATABASE;
+
+        /// The type of an object, as far as one operation tells it.
+        static Type of(Operation operation) {
+            return switch (operation) {
+                case READ, WRITE, SWAP, APPEND -> REGISTER;
+                case ACQUIRE, RELEASE -> LOCK;
+                case ADD, REMOVE, CONTAINS, LIST, TAKE -> SET;
+                case SCAN -> COPY;
+                case TRANSFER, BALANCES -> BANK;
+                case TRANSACTION -> DATABASE;
+            };
+        }
+
+        /// Whether [Linearizability] has a model of it.
+        boolean hasModel() {
+            return this != COPY && this != BANK && this != DATABASE;
+        }
+    }
+
+    /// @param sample any call on the object
+    static ObjectHistory of(List<Call> calls, Call sample) {
+        var type = Type.of(sample.operation());
+        if (calls.stream().anyMatch(call -> call.is(Operation.TAKE))) {
+            type = Type.QUEUE;
+        } else if (calls.stream().anyMatch(call -> call.is(Operation.APPEND))) {
+            type = Type.LIST;
+        }
+        return new ObjectHistory(sample.object(), type, calls);
+    }
+
+    boolean isCollection() {
+        return type == Type.SET || type == Type.QUEUE;
+    }
+
+    /// The calls of one kind, answered or not.
+    List<Call> all(Operation operation) {
+        return calls.stream().filter(call -> call.is(operation)).toList();
+    }
+
+    /// The calls of one kind that got a response.
+    List<Call> answered(Operation operation) {
+        return calls.stream().filter(call -> call.is(operation) && !call.isOpen()).toList();
+    }
+
+    /// The history of a set or a queue. A list that only grows counts as a set, which a read lists.
+    Optional<ObjectHistory> asCollection() {
+        if (type != Type.LIST || !all(Operation.WRITE).isEmpty()) {
+            return Optional.of(this).filter(ObjectHistory::isCollection);
+        }
+        return Optional.of(
+                new ObjectHistory(object, Type.SET, calls.stream().map(this::onSet).toList()));
+    }
+
+    private Call onSet(Call call) {
+        return call.is(Operation.APPEND)
+                ? call.as(Operation.ADD, object, call.item(), "")
+                : call.as(Operation.LIST, object, object, call.result());
+    }
+
+    /// The history as it was just before an entry of the trace.
+    ObjectHistory before(int entry) {
+        if (entry == Call.NEVER) {
+            return this;
+        }
+        return new ObjectHistory(
+                object,
+                type,
+                calls.stream()
+                        .filter(call -> call.begin() < entry)
+                        .map(call -> call.end() < entry ? call : call.opened())
+                        .toList());
+    }
+
+    /// The trace index of the first response to an operation, or [Call#NEVER].
+    int firstAcknowledged(Operation operation) {
+        return calls.stream()
+                .filter(call -> call.is(operation))
+                .mapToInt(Call::end)
+                .min()
+                .orElse(Call.NEVER);
+    }
+}

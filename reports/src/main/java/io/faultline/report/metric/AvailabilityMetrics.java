@@ -1,0 +1,214 @@
+package io.faultline.report.metric;
+
+import io.faultline.kernel.Trace;
+import io.faultline.model.cluster.PartitionId;
+import io.faultline.model.cluster.PartitionStatus;
+import io.faultline.model.observation.Observed.Drained;
+import io.faultline.model.observation.Observed.PartitionDown;
+import io.faultline.model.observation.Observed.PartitionPlaced;
+import io.faultline.model.observation.Observed.PartitionUp;
+import io.faultline.model.observation.Observed.Paused;
+import io.faultline.model.observation.Observed.Queued;
+import io.faultline.model.observation.Observed.Resumed;
+import io.faultline.model.observation.Observed.StatusChanged;
+import io.faultline.report.course.Truth;
+
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/// Computes shard availability metrics from a run's trace: time-weighted fractions of shards that
+/// were serving or considered healthy, and peak counts of unhealthy shards and deferred recoveries.
+final class AvailabilityMetrics {
+
+    private AvailabilityMetrics() {}
+
+    /// Measures the fraction of shards considered healthy, averaged over the time from the first
+    /// observation to the last.
+    static Supplier<Ratio> healthy(Sieve sieve) {
+        var time = new WeightedTime(sieve);
+        var placed = new HashSet<PartitionId>();
+        var unhealthy = new HashSet<PartitionId>();
+        var course = sieve.course();
+        course.on(PartitionPlaced.class)
+                .then((entry, placing) -> {
+                    place(sieve, entry, placing, placed);
+                    time.be(entry, placed.size() - unhealthy.size(), placed.size());
+                });
+        course.on(StatusChanged.class)
+                .then((entry, change) -> {
+                    var partition = change.partition();
+                    boolean isHealthy = change.to() == PartitionStatus.HEALTHY;
+                    put(unhealthy, partition, !isHealthy && placed.contains(partition));
+                    time.be(entry, placed.size() - unhealthy.size(), placed.size());
+                });
+        return time::share;
+    }
+
+    private static void place(
+            Sieve sieve, Trace.Entry entry, PartitionPlaced placing, Set<PartitionId> placed) {
+        if (sieve.isAt(entry, placing.partition())) {
+            placed.add(placing.partition());
+        }
+    }
+
+    private static void put(Set<PartitionId> set, PartitionId partition, boolean isIn) {
+        if (isIn) {
+            set.add(partition);
+        } else {
+            set.remove(partition);
+        }
+    }
+
+    /// Measures the probability that a shard which is up is also considered healthy (P_A of Chen,
+    /// Toueg and Aguilera, 2002), from the first observation to the last. False suspicions that are
+    /// still open count up to the end of the run. A shard that is up again but still awaits its
+    /// recovery also counts as a mistake of the coordinator.
+    static Supplier<Ratio> accuracy(Sieve sieve) {
+        var accuracy = new Accuracy(sieve);
+        var course = sieve.course();
+        course.on(PartitionPlaced.class).then(accuracy::placed);
+        course.on(PartitionDown.class).then((entry, it) -> accuracy.see(entry, it.partition()));
+        course.on(PartitionUp.class).then((entry, it) -> accuracy.see(entry, it.partition()));
+        course.on(StatusChanged.class)
+                .then((entry, change) -> {
+                    put(
+                            accuracy.distrusted,
+                            change.partition(),
+                            change.to() != PartitionStatus.HEALTHY);
+                    accuracy.see(entry, change.partition());
+                });
+        return accuracy.time::share;
+    }
+
+    private static final class Accuracy {
+        private final Set<PartitionId> placed = new HashSet<>();
+        private final Set<PartitionId> out = new HashSet<>();
+        private final Set<PartitionId> mistaken = new HashSet<>();
+        private final Set<PartitionId> distrusted = new HashSet<>();
+        private final Sieve sieve;
+        private final Truth truth;
+        private final WeightedTime time;
+
+        Accuracy(Sieve sieve) {
+            this.sieve = sieve;
+            truth = sieve.course().truth();
+            time = new WeightedTime(sieve);
+        }
+
+        void placed(Trace.Entry entry, PartitionPlaced placing) {
+            place(sieve, entry, placing, placed);
+            be(entry);
+        }
+
+        void see(Trace.Entry entry, PartitionId partition) {
+            if (placed.contains(partition)) {
+                boolean isOut = truth.isOut(partition);
+                put(out, partition, isOut);
+                put(mistaken, partition, !isOut && distrusted.contains(partition));
+            }
+            be(entry);
+        }
+
+        private void be(Trace.Entry entry) {
+            int up = placed.size() - out.size();
+            time.be(entry, up - mistaken.size(), up);
+        }
+    }
+
+    /// Measures the fraction of time in which shards serve no client: they are down, cut off,
+    /// declared failed or paused for a recovery. Both slow and overeager detectors increase it.
+    static Supplier<Ratio> out(Sieve sieve) {
+        var out = new Out(sieve);
+        var course = sieve.course();
+        course.on(PartitionPlaced.class)
+                .then((entry, it) -> {
+                    if (sieve.isAt(entry, it.partition())) {
+                        out.change(entry, out.placed, it.partition(), true);
+                    }
+                });
+        course.on(PartitionDown.class)
+                .then((at, it) -> out.change(at, out.down, it.partition(), true));
+        course.on(PartitionUp.class)
+                .then((at, it) -> out.change(at, out.down, it.partition(), false));
+        course.on(StatusChanged.class)
+                .then((at, it) ->
+                        out.change(
+                                at, out.failed, it.partition(), it.to() == PartitionStatus.FAILED));
+        course.on(Paused.class).then((entry, _) -> out.pause(entry, true));
+        course.on(Resumed.class).then((entry, _) -> out.pause(entry, false));
+        return out.time::share;
+    }
+
+    /// Tracks the shards that currently serve no client.
+    private static final class Out {
+        private final Set<PartitionId> placed = new HashSet<>();
+        private final Set<PartitionId> down = new HashSet<>();
+        private final Set<PartitionId> failed = new HashSet<>();
+        private final Set<PartitionId> downOrFailed = new HashSet<>();
+        private final WeightedTime time;
+        private boolean arePaused;
+
+        Out(Sieve sieve) {
+            time = new WeightedTime(sieve);
+        }
+
+        void change(Trace.Entry at, Set<PartitionId> set, PartitionId partition, boolean isIn) {
+            put(set, partition, isIn);
+            boolean isOut = down.contains(partition) || failed.contains(partition);
+            put(downOrFailed, partition, isOut && placed.contains(partition));
+            be(at);
+        }
+
+        void pause(Trace.Entry at, boolean isPause) {
+            arePaused = isPause;
+            be(at);
+        }
+
+        private void be(Trace.Entry at) {
+            time.be(at, arePaused ? placed.size() : downOrFailed.size(), placed.size());
+        }
+    }
+
+    /// Measures the peak number of deferred recoveries.
+    static Supplier<Most> mostQueued(Sieve sieve) {
+        var queue = new HashSet<PartitionId>();
+        var peak = new PeakTracker(sieve);
+        var course = sieve.course();
+        course.on(Queued.class)
+                .then((entry, it) -> {
+                    if (sieve.isAt(entry, it.partition())) {
+                        queue.add(it.partition());
+                    }
+                    peak.reach(entry, queue.size());
+                });
+        course.on(Drained.class)
+                .then((entry, _) -> {
+                    queue.clear();
+                    peak.reach(entry, 0);
+                });
+        course.on(StatusChanged.class)
+                .then((entry, change) -> {
+                    if (change.from() == PartitionStatus.FAILED) {
+                        queue.remove(change.partition());
+                    }
+                    peak.reach(entry, queue.size());
+                });
+        return peak::most;
+    }
+
+    /// Measures the peak number of suspected or failed shards.
+    static Supplier<Most> mostUnhealthy(Sieve sieve) {
+        var unhealthy = new HashSet<PartitionId>();
+        var peak = new PeakTracker(sieve);
+        var course = sieve.course();
+        course.on(StatusChanged.class)
+                .then((entry, change) -> {
+                    if (sieve.isAt(entry, change.partition())) {
+                        put(unhealthy, change.partition(), change.to() != PartitionStatus.HEALTHY);
+                        peak.reach(entry, unhealthy.size());
+                    }
+                });
+        return peak::most;
+    }
+}

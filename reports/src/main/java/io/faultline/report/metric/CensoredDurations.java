@@ -1,0 +1,70 @@
+package io.faultline.report.metric;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
+
+/// A sample of durations in which some are right-censored: only a lower bound is known, for example
+/// because the run ended first. Dropping those, or treating them as complete, would bias the
+/// statistics low, so the mean and the percentiles use survival analysis.
+public final class CensoredDurations {
+
+    private final List<Spell> all = new ArrayList<>();
+
+    private record Spell(long nanos, boolean isWhole) {}
+
+    void whole(long nanos) {
+        all.add(new Spell(nanos, true));
+    }
+
+    void cut(long nanos) {
+        all.add(new Spell(nanos, false));
+    }
+
+    void add(CensoredDurations others) {
+        all.addAll(others.all);
+    }
+
+    /// The number of complete durations.
+    public long count() {
+        return all.stream().filter(Spell::isWhole).count();
+    }
+
+    /// The number of censored durations.
+    public long cut() {
+        return all.size() - count();
+    }
+
+    /// Returns the total time divided by the number of complete durations, or empty if there are
+    /// none. This is the maximum likelihood estimate for an exponential distribution.
+    public OptionalDouble mean() {
+        long whole = count();
+        return whole == 0
+                ? OptionalDouble.empty()
+                : OptionalDouble.of(all.stream().mapToDouble(Spell::nanos).sum() / whole);
+    }
+
+    /// Returns the Kaplan-Meier percentile, or empty if too many durations were censored before it.
+    ///
+    /// Source: Kaplan & Meier, _Nonparametric estimation from incomplete observations_, JASA 53,
+    /// 1958. Without censoring it equals the nearest-rank percentile.
+    public OptionalLong percentile(double percent) {
+        var sorted = new ArrayList<>(all);
+        sorted.sort(
+                Comparator.comparingLong(Spell::nanos)
+                        .thenComparing(Spell::isWhole, Comparator.reverseOrder()));
+        double lasting = 1;
+        for (int i = 0; i < sorted.size(); i++) {
+            if (sorted.get(i).isWhole()) {
+                int left = sorted.size() - i;
+                lasting *= (left - 1.0) / left;
+                if (lasting <= 1 - percent / 100 + 1e-12) {
+                    return OptionalLong.of(sorted.get(i).nanos());
+                }
+            }
+        }
+        return OptionalLong.empty();
+    }
+}

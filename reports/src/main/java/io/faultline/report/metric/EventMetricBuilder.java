@@ -1,0 +1,119 @@
+package io.faultline.report.metric;
+
+import io.faultline.kernel.Trace;
+import io.faultline.model.cluster.PartitionId;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+
+/// A fluent builder for metrics over all trace events (observations) of one type. It filters the
+/// events by predicate and by tag, then counts them, sums a field or samples a duration. Most
+/// entries of [Metrics] are defined with it.
+final class EventMetricBuilder<T> {
+
+    private final Class<T> kind;
+    private final List<Tag> tags;
+    private final List<Test<T>> tests = new ArrayList<>();
+    private Predicate<T> counts; // null if all count
+
+    @FunctionalInterface
+    private interface Test<T> {
+        boolean takes(Sieve sieve, Trace.Entry entry, T seen);
+    }
+
+    private EventMetricBuilder(Class<T> kind, List<Tag> tags, Test<T> test) {
+        this.kind = kind;
+        this.tags = new ArrayList<>(tags);
+        tests.add(test);
+    }
+
+    /// Selects observations that concern the run as a whole.
+    static <T> EventMetricBuilder<T> each(Class<T> kind) {
+        return new EventMetricBuilder<>(kind, Tag.OF_RUN, (sieve, entry, _) -> sieve.takes(entry));
+    }
+
+    /// Selects observations that concern one shard.
+    static <T> EventMetricBuilder<T> each(Class<T> kind, Function<T, PartitionId> partition) {
+        return new EventMetricBuilder<>(
+                kind,
+                Tag.OF_PARTITION,
+                (sieve, entry, seen) -> sieve.takes(entry, partition.apply(seen)));
+    }
+
+    /// Keeps only the observations that match the predicate.
+    EventMetricBuilder<T> when(Predicate<T> counts) {
+        this.counts = counts;
+        return this;
+    }
+
+    /// Declares tags whose values are derived from the state of the run.
+    EventMetricBuilder<T> by(Tag... more) {
+        tags.addAll(List.of(more));
+        return this;
+    }
+
+    /// Declares a tag whose value is read from the observation.
+    EventMetricBuilder<T> by(Tag tag, Function<T, ?> value) {
+        tests.add((sieve, _, seen) -> sieve.is(tag, value.apply(seen)));
+        return by(tag);
+    }
+
+    /// Counts the observations.
+    MetricDefinition<Tally> count() {
+        return tally(sum -> _ -> sum[0]++);
+    }
+
+    /// Starts [#count] on one run.
+    Supplier<Tally> in(Sieve sieve) {
+        return count().begin().apply(sieve);
+    }
+
+    /// Sums a number over the observations.
+    MetricDefinition<Tally> sum(ToLongFunction<T> times) {
+        return tally(sum -> seen -> sum[0] += times.applyAsLong(seen));
+    }
+
+    private MetricDefinition<Tally> tally(Function<long[], Consumer<T>> adding) {
+        return MetricDefinition.count(
+                        List.copyOf(tags),
+                        sieve -> {
+                            var sum = new long[1];
+                            read(sieve, adding.apply(sum));
+                            return () -> new Tally(sum[0]);
+                        })
+                .of(kind);
+    }
+
+    /// Samples a duration from each observation.
+    MetricDefinition<Samples> span(Function<T, Duration> span) {
+        return MetricDefinition.latency(
+                        List.copyOf(tags),
+                        sieve -> {
+                            var samples = new Samples();
+                            read(sieve, seen -> samples.add(span.apply(seen).toNanos()));
+                            return () -> samples;
+                        })
+                .of(kind);
+    }
+
+    private void read(Sieve sieve, Consumer<T> reader) {
+        var all = sieve.course().on(kind);
+        if (sieve.isWhole() && counts == null) {
+            all.then((_, seen) -> reader.accept(seen)); // of most there are many
+            return;
+        }
+        all.then((entry, seen) -> {
+            if ((counts == null || counts.test(seen))
+                    && (sieve.isWhole()
+                            || tests.stream().allMatch(it -> it.takes(sieve, entry, seen)))) {
+                reader.accept(seen);
+            }
+        });
+    }
+}

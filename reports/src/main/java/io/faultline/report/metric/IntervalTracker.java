@@ -1,0 +1,64 @@
+package io.faultline.report.metric;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Trace;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiPredicate;
+import java.util.function.Supplier;
+
+/// Collects duration samples for a latency metric by tracking, per key, the intervals in which a
+/// condition holds (for example, a circuit breaker is open). An interval that is still open counts
+/// up to the run's last observation, so that a permanent outage is not missed.
+///
+/// @param <K> identifies the subject of the condition
+final class IntervalTracker<K> implements Supplier<Samples> {
+
+    private final Sieve sieve;
+    private final BiPredicate<K, Trace.Entry> which;
+    private final Samples over = new Samples();
+    private final Map<K, Trace.Entry> begun = new LinkedHashMap<>();
+    private boolean countsInstants = true;
+
+    /// @param which selects intervals by their key and the trace entry that opened them
+    IntervalTracker(Sieve sieve, BiPredicate<K, Trace.Entry> which) {
+        this.sieve = sieve;
+        this.which = which;
+    }
+
+    /// Omits zero-length intervals.
+    IntervalTracker<K> lasting() {
+        countsInstants = false;
+        return this;
+    }
+
+    /// Records whether the condition holds for a key from this entry on.
+    void be(K of, boolean so, Trace.Entry entry) {
+        if (so) {
+            begun.putIfAbsent(of, entry);
+        } else {
+            var since = begun.remove(of);
+            if (since != null) {
+                add(over, of, since, entry.time());
+            }
+        }
+    }
+
+    /// Returns the durations so far, including those of open intervals.
+    @Override
+    public Samples get() {
+        var all = Samples.merge(List.of(over));
+        begun.forEach((of, since) -> add(all, of, since, sieve.now()));
+        return all;
+    }
+
+    private void add(Samples to, K of, Trace.Entry since, SimTime until) {
+        if (sieve.takes(until)
+                && which.test(of, since)
+                && (countsInstants || until.isAfter(since.time()))) {
+            to.add(until.since(since.time()).toNanos());
+        }
+    }
+}

@@ -1,0 +1,165 @@
+package io.faultline.report.metric;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Trace;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.observation.ElectionObserved;
+import io.faultline.model.observation.ElectionObserved.EntryCommitted;
+import io.faultline.model.observation.ElectionObserved.LeaderElected;
+import io.faultline.model.observation.ElectionObserved.VoteAsked;
+import io.faultline.model.observation.ViewObserved.ViewInstalled;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+
+/// Computes leader election and membership metrics from a run's trace: elections, terms, leader
+/// changes, leaderless time, gaps between commits and the lifetime of views.
+final class LeadershipMetrics {
+
+    private LeadershipMetrics() {}
+
+    /// Counts candidacies. In protocols without voting, each new leader counts.
+    static Supplier<Tally> elections(Sieve sieve) {
+        var count = new long[1];
+        var stood = new HashMap<NodeId, Long>(); // in which term last; never iterated
+        BiConsumer<Trace.Entry, NodeId> counted =
+                (entry, node) -> count[0] += sieve.takes(entry) && sieve.is(Tag.NODE, node) ? 1 : 0;
+        var course = sieve.course();
+        course.on(VoteAsked.class)
+                .then((entry, asked) -> {
+                    if (!asked.trial()) {
+                        stood.put(asked.node(), asked.term());
+                        counted.accept(entry, asked.node());
+                    }
+                });
+        course.on(LeaderElected.class)
+                .then((entry, elected) -> {
+                    var before = stood.put(elected.node(), elected.term());
+                    if (!Long.valueOf(elected.term()).equals(before)) {
+                        counted.accept(entry, elected.node());
+                    }
+                });
+        return () -> new Tally(count[0]);
+    }
+
+    /// Counts how often leadership passed to a different member.
+    static Supplier<Tally> changes(Sieve sieve) {
+        var count = new long[1];
+        var last = new NodeId[1];
+        var course = sieve.course();
+        course.on(LeaderElected.class)
+                .then((entry, elected) -> {
+                    var before = last[0];
+                    last[0] = elected.node();
+                    if (before != null
+                            && !before.equals(elected.node())
+                            && sieve.takes(entry)
+                            && sieve.is(Tag.NODE, elected.node())) {
+                        count[0]++;
+                    }
+                });
+        return () -> new Tally(count[0]);
+    }
+
+    /// Counts the terms that had a leader or a candidate.
+    static Supplier<Tally> terms(Sieve sieve) {
+        var count = new long[1];
+        var begun = new HashSet<Long>();
+        BiConsumer<Trace.Entry, Long> began =
+                (entry, term) ->
+                        count[0] += term > 0 && begun.add(term) && sieve.takes(entry) ? 1 : 0;
+        var course = sieve.course();
+        course.on(VoteAsked.class)
+                .then((entry, asked) -> began.accept(entry, asked.trial() ? 0 : asked.term()));
+        course.on(LeaderElected.class)
+                .then((entry, elected) -> began.accept(entry, elected.term()));
+        return () -> new Tally(count[0]);
+    }
+
+    /// Measures leaderless time: from the start of the run, or the actual start of the fault that
+    /// removes the leader, until a majority follows a new leader or the old one is back.
+    static Supplier<Samples> leaderless(Sieve sieve) {
+        var gap = new Gap(sieve);
+        var leaders = sieve.course().leaders();
+        leaders.onChange(entry -> gap.see(entry, leaders.leader().isPresent()));
+        return gap::soFar;
+    }
+
+    /// Tracks the current leaderless period. Every run starts in one.
+    private static final class Gap {
+        private final Sieve sieve;
+        private final Samples samples = new Samples();
+        private SimTime since = SimTime.ZERO;
+        private boolean isReal;
+
+        Gap(Sieve sieve) {
+            this.sieve = sieve;
+        }
+
+        void see(Trace.Entry entry, boolean isLed) {
+            isReal |= since != null && entry.what() instanceof ElectionObserved;
+            if (isLed && since != null) {
+                add(samples, entry.time());
+                since = null;
+                isReal = false;
+            } else if (!isLed && since == null) {
+                since = entry.time();
+                isReal = true;
+            }
+        }
+
+        Samples soFar() {
+            var all = Samples.merge(List.of(samples));
+            if (isReal) {
+                add(all, sieve.now());
+            }
+            return all;
+        }
+
+        private void add(Samples to, SimTime until) {
+            if (until.isAfter(since) && sieve.takes(until)) {
+                to.add(until.since(since).toNanos());
+            }
+        }
+    }
+
+    /// Measures the time between commits, under any leader.
+    static Supplier<Samples> commitGaps(Sieve sieve) {
+        var gaps = new IntervalTracker<Class<?>>(sieve, (_, _) -> true);
+        var course = sieve.course();
+        course.on(EntryCommitted.class)
+                .then((entry, _) -> {
+                    gaps.be(EntryCommitted.class, false, entry);
+                    gaps.be(EntryCommitted.class, true, entry);
+                });
+        return gaps;
+    }
+
+    /// Measures the time from the first installation of a view to the first installation of the
+    /// next. The last view is omitted.
+    static Supplier<Samples> views(Sieve sieve) {
+        var samples = new Samples();
+        var last = new Newest();
+        var course = sieve.course();
+        course.on(ViewInstalled.class)
+                .then((entry, installed) -> {
+                    if (installed.view() > last.number) {
+                        if (sieve.takes(entry)) {
+                            samples.add(entry.time().since(last.since).toNanos());
+                        }
+                        last.number = installed.view();
+                        last.since = entry.time();
+                    }
+                });
+        return () -> samples;
+    }
+
+    /// The newest view so far.
+    private static final class Newest {
+        private long number = 1;
+        private SimTime since = SimTime.ZERO;
+    }
+}

@@ -1,0 +1,50 @@
+package io.faultline.report.metric;
+
+import io.faultline.model.observation.Observed.MessageDelivered;
+import io.faultline.model.observation.SocketObserved.MessagesArrived;
+
+import java.time.Duration;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+
+/// Computes the count and the delay of messages that the simulated network delivered. For real
+/// programs, the trace aggregates each second of traffic between two nodes into one observation.
+final class MessageMetrics {
+
+    private MessageMetrics() {}
+
+    static Supplier<Tally> delivered(Sieve sieve) {
+        var count = new long[1];
+        on(sieve, (many, _) -> count[0] += many);
+        return () -> new Tally(count[0]);
+    }
+
+    /// Samples message delays. Each aggregated message counts with the mean delay of its second.
+    static Supplier<Samples> delays(Sieve sieve) {
+        var samples = new Samples();
+        on(
+                sieve,
+                (many, delay) -> {
+                    for (int i = 0; i < many; i++) {
+                        samples.add(delay.toNanos());
+                    }
+                });
+        return () -> samples;
+    }
+
+    private static void on(Sieve sieve, BiConsumer<Integer, Duration> reader) {
+        var course = sieve.course();
+        course.on(MessageDelivered.class)
+                .then((entry, it) -> {
+                    if (sieve.takes(entry, it.message(), it.from(), it.to())) {
+                        reader.accept(1, it.delay());
+                    }
+                });
+        course.on(MessagesArrived.class)
+                .then((entry, it) -> {
+                    if (sieve.takes(entry, it.message(), it.from(), it.to())) {
+                        reader.accept(it.count(), it.delay());
+                    }
+                });
+    }
+}

@@ -1,0 +1,58 @@
+package io.faultline.report.metric;
+
+import io.faultline.kernel.Observation;
+import io.faultline.report.metric.Metric.Family;
+
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/// The definition of a built-in metric: its family (latency, count, peak, fraction or rate), its
+/// tags, and the function that computes it from a run's trace.
+///
+/// @param tags the tags by which the metric can be filtered
+/// @param kind the observation type without which a run has nothing to measure
+/// @param begin starts measuring the part of a run that a filter selects
+/// @param isDrawn whether reports chart the distribution, if there is one
+record MetricDefinition<M extends Measurement>(
+        Family family,
+        List<Tag> tags,
+        Class<?> kind,
+        Function<Sieve, Supplier<M>> begin,
+        boolean isDrawn) {
+
+    private MetricDefinition(Family family, List<Tag> tags, Function<Sieve, Supplier<M>> begin) {
+        this(family, tags, Observation.class, begin, true);
+    }
+
+    static MetricDefinition<Samples> latency(
+            List<Tag> tags, Function<Sieve, Supplier<Samples>> begin) {
+        return new MetricDefinition<>(Family.LATENCY, tags, begin);
+    }
+
+    static MetricDefinition<Tally> count(List<Tag> tags, Function<Sieve, Supplier<Tally>> begin) {
+        return new MetricDefinition<>(Family.COUNT, tags, begin);
+    }
+
+    static MetricDefinition<Most> peak(List<Tag> tags, Function<Sieve, Supplier<Most>> begin) {
+        return new MetricDefinition<>(Family.PEAK, tags, begin);
+    }
+
+    static MetricDefinition<Ratio> share(List<Tag> tags, Function<Sieve, Supplier<Ratio>> begin) {
+        return new MetricDefinition<>(Family.SHARE, tags, begin);
+    }
+
+    static MetricDefinition<Frequency> rate(
+            List<Tag> tags, Function<Sieve, Supplier<Frequency>> begin) {
+        return new MetricDefinition<>(Family.RATE, tags, begin);
+    }
+
+    /// Restricts the metric to runs that contain observations of this type.
+    MetricDefinition<M> of(Class<?> kind) {
+        return new MetricDefinition<>(family, tags, kind, begin, isDrawn);
+    }
+
+    MetricDefinition<M> undrawn() {
+        return new MetricDefinition<>(family, tags, kind, begin, false);
+    }
+}

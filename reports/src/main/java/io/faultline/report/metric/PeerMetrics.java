@@ -1,0 +1,97 @@
+package io.faultline.report.metric;
+
+import static io.faultline.report.metric.EventMetricBuilder.each;
+
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.cluster.PartitionId;
+import io.faultline.model.observation.Observed.PartitionDown;
+import io.faultline.model.observation.Observed.PartitionPlaced;
+import io.faultline.model.observation.Observed.PartitionUp;
+import io.faultline.model.observation.PeerObserved.IncidentFound;
+import io.faultline.model.observation.PeerObserved.IncidentSolved;
+import io.faultline.model.observation.PeerObserved.OperationsDiscarded;
+import io.faultline.model.observation.PeerObserved.RemedyFailed;
+import io.faultline.report.course.PeerExclusionTracker;
+
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.function.Supplier;
+
+/// Computes the metrics of peer-to-peer failure handling from a run's trace: time spent in separate
+/// majorities, false incidents, rolled-back operations and the success rate of remedies.
+final class PeerMetrics {
+
+    private PeerMetrics() {}
+
+    /// Measures how long a peer continued without other peers, as part of the majority.
+    static Supplier<Samples> separations(Sieve sieve) {
+        var apart = new IntervalTracker<NodeId>(sieve, (peer, _) -> sieve.is(Tag.NODE, peer));
+        var separations = sieve.course().separations();
+        separations.onChange((entry, peer) -> apart.be(peer, separations.isApart(peer), entry));
+        return apart;
+    }
+
+    /// Measures split brain: how long peers continued without each other, each in a majority.
+    static Supplier<Samples> rivals(Sieve sieve) {
+        var rivals = new IntervalTracker<Class<?>>(sieve, (_, _) -> true);
+        var separations = sieve.course().separations();
+        separations.onChange((entry, _) ->
+                rivals.be(PeerExclusionTracker.class, separations.hasRivals(), entry));
+        return rivals;
+    }
+
+    /// Counts incidents that a peer raised although neither it nor the accused peers were down.
+    static Supplier<Tally> falseIncidents(Sieve sieve) {
+        var places = new HashMap<PartitionId, NodeId>(); // never iterated
+        var down = new HashSet<NodeId>(); // never iterated
+        var count = new long[1];
+        var course = sieve.course();
+        course.on(PartitionPlaced.class).then((_, it) -> places.put(it.partition(), it.node()));
+        course.on(PartitionDown.class).then((_, it) -> down.add(places.get(it.partition())));
+        course.on(PartitionUp.class).then((_, it) -> down.remove(places.get(it.partition())));
+        course.on(IncidentFound.class)
+                .then((entry, found) -> {
+                    boolean isFalse =
+                            !down.contains(found.peer())
+                                    && found.nodes().stream().noneMatch(down::contains);
+                    if (isFalse && sieve.takes(entry) && sieve.is(Tag.NODE, found.peer())) {
+                        count[0]++;
+                    }
+                });
+        return () -> new Tally(count[0]);
+    }
+
+    private record Epoch(NodeId by, long number) {}
+
+    /// Counts log operations that peers rolled back. An operation on several peers counts once.
+    static Supplier<Tally> discarded(Sieve sieve) {
+        var discarded = new HashMap<Epoch, BitSet>(); // never iterated
+        var count = new long[1];
+        var course = sieve.course();
+        course.on(OperationsDiscarded.class)
+                .then((entry, seen) -> {
+                    var those =
+                            discarded.computeIfAbsent(
+                                    new Epoch(seen.by(), seen.epoch()), _ -> new BitSet());
+                    int before = those.cardinality();
+                    those.set(seen.first(), seen.last() + 1);
+                    count[0] += sieve.takes(entry) ? those.cardinality() - before : 0;
+                });
+        return () -> new Tally(count[0]);
+    }
+
+    static Supplier<Ratio> remedies(Sieve sieve) {
+        var failed =
+                each(RemedyFailed.class)
+                        .by(Tag.NODE, RemedyFailed::peer)
+                        .by(Tag.REMEDY, RemedyFailed::remedy)
+                        .in(sieve);
+        var helped =
+                each(IncidentSolved.class)
+                        .by(Tag.NODE, IncidentSolved::peer)
+                        .by(Tag.REMEDY, IncidentSolved::remedy)
+                        .in(sieve);
+        return () -> new Ratio(helped.get().count(), helped.get().count() + failed.get().count());
+    }
+}

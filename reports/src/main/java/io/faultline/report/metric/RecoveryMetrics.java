@@ -1,0 +1,102 @@
+package io.faultline.report.metric;
+
+import io.faultline.model.cluster.PartitionId;
+import io.faultline.model.cluster.PartitionStatus;
+import io.faultline.model.observation.Observed.AttemptFinished;
+import io.faultline.model.observation.Observed.PhaseEntered;
+import io.faultline.model.observation.Observed.StatusChanged;
+import io.faultline.model.recovery.RecoveryPhase;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.function.Supplier;
+
+/// Computes shard recovery metrics from a run's trace: time to recover, time per recovery phase,
+/// number of attempts and success rate.
+final class RecoveryMetrics {
+
+    private RecoveryMetrics() {}
+
+    /// Measures how long shards stay failed, including lock waits, pauses and failed attempts.
+    /// Shards that are still failed when the run ends are omitted.
+    static Supplier<Samples> latency(Sieve sieve) {
+        if (sieve.phase().isPresent()) {
+            return phase(sieve.phase().get(), sieve);
+        }
+        var samples = new Samples();
+        var failedAt = new HashMap<PartitionId, Long>();
+        var course = sieve.course();
+        course.on(StatusChanged.class)
+                .then((entry, change) -> {
+                    if (change.to() == PartitionStatus.FAILED) {
+                        failedAt.put(change.partition(), entry.time().nanos());
+                    } else if (change.from() == PartitionStatus.FAILED) {
+                        var since = failedAt.remove(change.partition());
+                        if (since != null
+                                && change.to() == PartitionStatus.HEALTHY
+                                && sieve.takes(entry, change.partition())
+                                && sieve.is(Tag.HEALING, change.reason())) {
+                            samples.add(entry.time().nanos() - since);
+                        }
+                    }
+                });
+        return () -> samples;
+    }
+
+    /// Measures how long attempts spent in a phase, whether they completed it or failed in it.
+    static Supplier<Samples> phase(RecoveryPhase phase, Sieve sieve) {
+        var samples = new Samples();
+        var since = new HashMap<PartitionId, Long>();
+        var course = sieve.course();
+        course.on(PhaseEntered.class)
+                .then((entry, next) -> {
+                    var partition = next.partition();
+                    var began = since.remove(partition);
+                    boolean failed = next.phase() == RecoveryPhase.FAILED;
+                    if (began != null
+                            && sieve.takes(entry, partition)
+                            && sieve.is(Tag.OUTCOME, failed ? "failed" : "succeeded")) {
+                        samples.add(entry.time().nanos() - began);
+                    }
+                    if (next.phase() == phase) {
+                        since.put(partition, entry.time().nanos());
+                    }
+                });
+        return () -> samples;
+    }
+
+    /// Counts attempts when they enter their first phase. An attempt that fails earlier, because
+    /// in-flight operations did not drain, is counted when it ends.
+    static Supplier<Tally> attempts(Sieve sieve) {
+        var count = new long[1];
+        var open = new HashSet<PartitionId>();
+        var course = sieve.course();
+        course.on(PhaseEntered.class)
+                .then((entry, entered) -> {
+                    if (entered.phase() == RecoveryPhase.DETECTING) {
+                        count[0] += sieve.takes(entry, entered.partition()) ? 1 : 0;
+                        open.add(entered.partition());
+                    }
+                });
+        course.on(AttemptFinished.class)
+                .then((entry, finished) -> {
+                    boolean begun = open.remove(finished.partition());
+                    count[0] += begun || !sieve.takes(entry, finished.partition()) ? 0 : 1;
+                });
+        return () -> new Tally(count[0]);
+    }
+
+    static Supplier<Ratio> successes(Sieve sieve) {
+        var finished = new long[1];
+        var succeeded = new long[1];
+        var course = sieve.course();
+        course.on(AttemptFinished.class)
+                .then((entry, attempt) -> {
+                    if (sieve.takes(entry, attempt.partition())) {
+                        finished[0]++;
+                        succeeded[0] += attempt.succeeded() ? 1 : 0;
+                    }
+                });
+        return () -> new Ratio(succeeded[0], finished[0]);
+    }
+}

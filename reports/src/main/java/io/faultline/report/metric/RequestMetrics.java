@@ -1,0 +1,104 @@
+package io.faultline.report.metric;
+
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.cluster.PartitionId;
+import io.faultline.model.observation.Observed.OperationRejected;
+import io.faultline.model.observation.RequestObserved.AnswerUnwanted;
+import io.faultline.model.observation.RequestObserved.BreakerChanged;
+import io.faultline.model.observation.RequestObserved.BreakerState;
+import io.faultline.model.observation.RequestObserved.RequestAnswered;
+import io.faultline.model.observation.RequestObserved.RequestFailed;
+import io.faultline.model.observation.RequestObserved.RequestShed;
+
+import java.util.function.IntConsumer;
+import java.util.function.Supplier;
+
+/// Computes the metrics of simulated client requests from a run's trace: offered load, retries,
+/// late responses, rejected operations and the time that circuit breakers stay open.
+final class RequestMetrics {
+
+    private RequestMetrics() {}
+
+    /// Counts client attempts, including retries. They are counted when the request ends.
+    static Supplier<Tally> sent(Sieve sieve) {
+        var count = new long[1];
+        attempts(sieve, attempts -> count[0] += attempts);
+        return () -> new Tally(count[0]);
+    }
+
+    /// Measures the fraction r of attempts that are retries. Load amplification is 1 / (1 - r).
+    static Supplier<Ratio> repeated(Sieve sieve) {
+        var repeated = new long[1];
+        var sent = new long[1];
+        attempts(
+                sieve,
+                attempts -> {
+                    sent[0] += attempts;
+                    repeated[0] += Math.max(0, attempts - 1);
+                });
+        return () -> new Ratio(repeated[0], sent[0]);
+    }
+
+    private static void attempts(Sieve sieve, IntConsumer reader) {
+        var course = sieve.course();
+        course.on(RequestAnswered.class)
+                .then((entry, answered) -> {
+                    if (sieve.takes(entry, answered.partition())) {
+                        reader.accept(answered.attempts());
+                    }
+                });
+        course.on(RequestFailed.class)
+                .then((entry, failed) -> {
+                    if (sieve.takes(entry, failed.partition())) {
+                        reader.accept(failed.attempts());
+                    }
+                });
+    }
+
+    /// Measures the fraction of responses that arrived after the client had stopped waiting.
+    static Supplier<Ratio> wasted(Sieve sieve) {
+        var wasted = new long[1];
+        var answers = new long[1];
+        var course = sieve.course();
+        course.on(AnswerUnwanted.class)
+                .then((entry, late) -> {
+                    if (sieve.takes(entry, late.partition())) {
+                        wasted[0]++;
+                        answers[0]++;
+                    }
+                });
+        course.on(RequestAnswered.class)
+                .then((entry, answer) ->
+                        answers[0] += sieve.takes(entry, answer.partition()) ? 1 : 0);
+        return () -> new Ratio(wasted[0], answers[0]);
+    }
+
+    /// Counts operations that shards rejected or shed.
+    static Supplier<Tally> rejected(Sieve sieve) {
+        var count = new long[1];
+        var course = sieve.course();
+        course.on(OperationRejected.class)
+                .then((entry, it) -> count[0] += sieve.takes(entry, it.partition()) ? 1 : 0);
+        course.on(RequestShed.class)
+                .then((entry, it) -> count[0] += sieve.takes(entry, it.partition()) ? 1 : 0);
+        return () -> new Tally(count[0]);
+    }
+
+    /// Identifies the circuit breaker that the clients on one node keep for one shard.
+    private record Breaker(PartitionId partition, NodeId clients) {}
+
+    /// Measures how long circuit breakers took to close again, including half-open trials.
+    static Supplier<Samples> breakers(Sieve sieve) {
+        var open =
+                new IntervalTracker<Breaker>(
+                        sieve, (breaker, since) -> sieve.isAt(since, breaker.partition()));
+        var course = sieve.course();
+        course.on(BreakerChanged.class)
+                .then((entry, changed) ->
+                        open.be(
+                                new Breaker(changed.partition(), changed.clients()),
+                                changed.to() != BreakerState.CLOSED,
+                                entry));
+        return open;
+    }
+}

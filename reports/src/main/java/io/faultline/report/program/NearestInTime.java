@@ -1,0 +1,61 @@
+package io.faultline.report.program;
+
+import io.faultline.kernel.SimTime;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.function.Supplier;
+
+/// A bounded top-k collection that keeps the items closest in time to a given instant. Reports use
+/// it to trim long lists to the entries around a failure.
+final class NearestInTime<T> {
+
+    private record Item<T>(long distance, int position, T value) {}
+
+    private final Comparator<Item<T>> byDistance =
+            Comparator.<Item<T>>comparingLong(Item::distance).thenComparingInt(Item::position);
+    private final Queue<Item<T>> kept = new PriorityQueue<>(byDistance.reversed());
+    private final SimTime focus;
+    private final int capacity;
+    private int added;
+
+    NearestInTime(SimTime focus, int capacity) {
+        this.focus = focus;
+        this.capacity = capacity;
+    }
+
+    void add(SimTime time, T value) {
+        addLazily(time, () -> value);
+    }
+
+    /// Computes the item only if it is kept.
+    void addLazily(SimTime time, Supplier<T> value) {
+        long distance = Math.abs(time.nanos() - focus.nanos());
+        added++;
+        if (kept.size() == capacity) {
+            if (distance >= kept.element().distance()) {
+                return;
+            }
+            kept.remove();
+        }
+        kept.add(new Item<>(distance, added, value.get()));
+    }
+
+    List<T> nearestFirst() {
+        return kept.stream().sorted(byDistance).map(Item::value).toList();
+    }
+
+    /// In the order in which they were added.
+    List<T> inOrder() {
+        return kept.stream()
+                .sorted(Comparator.comparingInt(Item::position))
+                .map(Item::value)
+                .toList();
+    }
+
+    int omitted() {
+        return added - kept.size();
+    }
+}

@@ -1,0 +1,73 @@
+package io.faultline.report.program;
+
+import io.faultline.report.invariant.history.ClientCall;
+import io.faultline.report.program.Evidence.Line;
+import io.faultline.report.program.Evidence.Lines;
+import io.faultline.report.text.Quantity;
+
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/// Shows, for a lost-write report, how many of the missing writes each server returned in its last
+/// read. This distinguishes diverged replicas from data that was lost everywhere.
+///
+/// @param diverged whether some server has all of the writes
+record ReplicaComparison(Optional<Lines> lines, boolean diverged) {
+
+    private static final int SHOWN = 12;
+
+    /// @param writes the missing writes, in order of acknowledgement
+    static ReplicaComparison of(List<ClientCall> writes, ProgramRun run) {
+        var reads = new TreeMap<String, ClientCall>();
+        for (var call : writes.isEmpty() ? List.<ClientCall>of() : run.calls()) {
+            if (call.status() == ClientCall.Status.OK
+                    && call.object().equals(writes.getLast().object())
+                    && call.begin() > writes.getLast().end().orElseThrow()) {
+                call.server().ifPresent(server -> reads.put(server, call));
+            }
+        }
+        if (reads.size() < 2) {
+            return new ReplicaComparison(Optional.empty(), false);
+        }
+        var lines =
+                reads.values().stream()
+                        .sorted(Comparator.comparing(run::end))
+                        .limit(SHOWN)
+                        .map(read -> line(read, writes, run))
+                        .toList();
+        return new ReplicaComparison(
+                Optional.of(new Lines(lines, reads.size() - lines.size())),
+                reads.values().stream().anyMatch(read -> found(read, writes) == writes.size()));
+    }
+
+    private static Line line(ClientCall read, List<ClientCall> writes, ProgramRun run) {
+        long found = found(read, writes);
+        var share =
+                writes.size() == 1
+                        ? found == 1 ? "has the write" : "lacks the write"
+                        : "has %s of the %s writes"
+                                .formatted(
+                                        found == 0
+                                                ? "none"
+                                                : found == writes.size()
+                                                        ? "all"
+                                                        : Quantity.count(found),
+                                        Quantity.count(writes.size()));
+        return new Line(
+                read.end().orElseThrow(),
+                run.end(read),
+                read.client(),
+                Excerpts.line(read.server().orElseThrow()) + " " + share);
+    }
+
+    private static long found(ClientCall read, List<ClientCall> writes) {
+        Set<String> items = new HashSet<>(read.items());
+        return writes.stream()
+                .filter(it -> it.written().filter(items::contains).isPresent())
+                .count();
+    }
+}

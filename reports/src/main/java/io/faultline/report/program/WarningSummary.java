@@ -1,0 +1,112 @@
+package io.faultline.report.program;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.report.program.Evidence.Line;
+import io.faultline.report.program.Evidence.Lines;
+import io.faultline.report.program.LogLine.Source;
+
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// Selects the warnings and errors to show from the programs' logs around a violation. Lines of one
+/// host with the same [LogTemplate] are grouped. Errors are kept first, then a few one-off warnings
+/// of the hosts that the violation names, then the warnings closest in time to the focus.
+final class WarningSummary {
+
+    private static final int SHOWN = 15;
+    private static final int RARE = 5;
+    private static final int IDENTIFIED = 30;
+    private static final int DISTINCT = 10_000;
+
+    /// @param line the member that is closest to the focus
+    private record Group(Line line, LogLevel level, int count) {}
+
+    private final Map<List<String>, Group> groups = new LinkedHashMap<>();
+    private final SimTime from;
+    private final SimTime to;
+    private final SimTime focus;
+    private final Set<String> accused;
+    private final NearestInTime<Line> identified;
+    private int ungrouped;
+
+    /// @param accused the hosts that the violation names
+    WarningSummary(SimTime from, SimTime to, SimTime focus, Set<String> accused) {
+        this.accused = accused;
+        this.from = from;
+        this.to = to;
+        this.focus = focus;
+        identified = new NearestInTime<>(focus, IDENTIFIED);
+    }
+
+    void read(LogLine line) {
+        if (!line.isProblem() || line.time().isBefore(from) || line.time().isAfter(to)) {
+            return;
+        }
+        if (line.source() == Source.OUTPUT && accused.contains(line.host())) {
+            var message = line.message(0);
+            Identifiers.last(message.text()).ifPresent(_ -> identified.add(line.time(), message));
+        }
+        // When a host is down, connections fail on all others; these must not crowd out their
+        // output.
+        var host =
+                line.source() == Source.EVENT && line.text().startsWith(MergedLog.CONNECTION)
+                        ? ""
+                        : line.host();
+        var key = List.of(host, LogTemplate.of(line.text()));
+        if (groups.size() < DISTINCT || groups.containsKey(key)) {
+            groups.merge(key, new Group(line.message(0), line.level(), 1), this::merge);
+        } else {
+            ungrouped++;
+        }
+    }
+
+    private Group merge(Group earlier, Group later) {
+        var closer = distance(later) < distance(earlier) ? later : earlier;
+        return new Group(closer.line(), closer.level(), earlier.count() + 1);
+    }
+
+    private long distance(Group group) {
+        return Math.abs(group.line().time().nanos() - focus.nanos());
+    }
+
+    /// Warnings of an accused host that end in an identifier.
+    List<Line> identified() {
+        return identified.inOrder();
+    }
+
+    /// Warnings that an accused host printed only once, the closest to the focus first.
+    private List<Line> rare() {
+        return groups.values().stream()
+                .filter(it -> it.count() == 1 && accused.contains(it.line().host()))
+                .sorted(Comparator.comparingLong(this::distance))
+                .limit(RARE)
+                .map(Group::line)
+                .toList();
+    }
+
+    /// @param shown lines that appear elsewhere, and are left out here
+    Lines lines(Lines shown) {
+        var entries = shown.lines().stream().map(Line::entry).toList();
+        var all =
+                groups.values().stream()
+                        .filter(group ->
+                                group.count() > 1 || !entries.contains(group.line().entry()))
+                        .toList();
+        var rare = rare();
+        var kept =
+                all.stream()
+                        .sorted(
+                                Comparator.comparing(Group::level)
+                                        .reversed()
+                                        .thenComparing(group -> !rare.contains(group.line()))
+                                        .thenComparingLong(this::distance))
+                        .limit(SHOWN)
+                        .map(group -> group.line().withSimilar(group.count() - 1))
+                        .sorted(Comparator.comparingInt(Line::entry))
+                        .toList();
+        return new Lines(kept, all.size() - kept.size() + ungrouped);
+    }
+}

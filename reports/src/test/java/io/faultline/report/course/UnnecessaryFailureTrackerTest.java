@@ -1,0 +1,167 @@
+package io.faultline.report.course;
+
+import static io.faultline.report.TraceBuilder.P1;
+import static io.faultline.report.TraceBuilder.P2;
+import static io.faultline.report.TraceBuilder.failed;
+import static io.faultline.report.TraceBuilder.healed;
+import static io.faultline.report.TraceBuilder.suspected;
+import static io.faultline.report.TraceBuilder.trusted;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.kernel.Observation;
+import io.faultline.kernel.Trace;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.cluster.StatusReason;
+import io.faultline.model.observation.Observed.ActionTaken;
+import io.faultline.model.observation.Observed.AttemptFinished;
+import io.faultline.model.observation.Observed.DownCause;
+import io.faultline.model.observation.Observed.EntitiesMoved;
+import io.faultline.model.observation.Observed.Escalated;
+import io.faultline.model.observation.Observed.EscalationCause;
+import io.faultline.model.observation.Observed.FaultHealed;
+import io.faultline.model.observation.Observed.NodeRestarted;
+import io.faultline.model.observation.Observed.PartitionDown;
+import io.faultline.model.observation.Observed.PartitionUp;
+import io.faultline.model.observation.Observed.PhaseEntered;
+import io.faultline.model.recovery.RecoveryPhase;
+import io.faultline.report.TraceBuilder;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// A failure is unnecessary if the partition was out, and was back by itself before its recovery
+/// had helped.
+class UnnecessaryFailureTrackerTest {
+
+    private static final PartitionDown OUT = new PartitionDown(P1, DownCause.PAUSED);
+    private static final FaultHealed OVER = new FaultHealed(0, "pause");
+    private static final PartitionUp BACK = new PartitionUp(P1);
+    private static final Observation FAILED = failed(P1, StatusReason.HEARTBEAT_MISS);
+
+    @Test
+    void whoIsBackWhileItsRecoveryIsAtWorkNeedNotHaveFailed() {
+        var trace =
+                declared().at(400, phase(RecoveryPhase.REDISTRIBUTING)).at(500, OVER, BACK).build();
+
+        assertThat(unnecessary(trace)).containsExactly(300L);
+    }
+
+    @Test
+    void norNeedWhoWasLeftToAnOperatorOrTriedInVain() {
+        assertThat(
+                        unnecessary(
+                                declared()
+                                        .at(300, new Escalated(P1, EscalationCause.QUORUM_LOST))
+                                        .at(60_000, OVER, BACK)
+                                        .build()))
+                .containsExactly(300L);
+        assertThat(unnecessary(declared().at(400, attempt(false)).at(500, OVER, BACK).build()))
+                .containsExactly(300L);
+    }
+
+    @Test
+    void aRecoveryHelpsWhenItSucceeds() {
+        assertThat(unnecessary(declared().at(400, attempt(true)).at(500, OVER, BACK).build()))
+                .isEmpty();
+    }
+
+    @Test
+    void aRecoveryThatCannotReachThePartitionHelpsOnceOthersLookAfterItsEntities() {
+        var moved = declared().at(400, new EntitiesMoved(P1, P2, 1000));
+
+        assertThat(unnecessary(moved.at(500, attempt(false)).at(600, OVER, BACK).build()))
+                .isEmpty();
+    }
+
+    /// Operations are refused until the attempt is over.
+    @Test
+    void entitiesThatNobodyServesYetAreNoHelp() {
+        var moved = declared().at(400, new EntitiesMoved(P1, P2, 1000));
+
+        assertThat(unnecessary(moved.at(500, OVER, BACK).at(600, attempt(true)).build()))
+                .containsExactly(300L);
+    }
+
+    @Test
+    void whoIsBroughtBackIsNotBackByItself() {
+        var restarted = new NodeRestarted(new NodeId("n1"), 2);
+        var neighbour = new PhaseEntered(P2, RecoveryPhase.COMPLETE, 1);
+        var operator = new ActionTaken(0, "operator-heal", "");
+
+        assertThat(unnecessary(declared().at(500, neighbour, restarted, BACK).build())).isEmpty();
+        assertThat(unnecessary(declared().at(500, operator, restarted, BACK).build())).isEmpty();
+        assertThat(unnecessary(declared().at(500, neighbour, OVER, restarted, BACK).build()))
+                .containsExactly(300L);
+    }
+
+    @Test
+    void aSuspicionThatIsWithdrawnIsNoFailure() {
+        var trace =
+                new TraceBuilder()
+                        .at(100, OUT)
+                        .at(200, suspected(P1, StatusReason.HEARTBEAT_MISS))
+                        .at(300, trusted(P1))
+                        .at(500, OVER, BACK)
+                        .build();
+
+        assertThat(unnecessary(trace)).isEmpty();
+    }
+
+    @Test
+    void whoWasUpWhenItWasDeclaredFailedFailedByMistakeWhateverCameLater() {
+        var trace =
+                new TraceBuilder()
+                        .at(200, suspected(P1, StatusReason.HEARTBEAT_MISS))
+                        .at(300, FAILED)
+                        .at(400, OUT)
+                        .at(500, OVER, BACK)
+                        .build();
+
+        assertThat(unnecessary(trace)).isEmpty();
+    }
+
+    @Test
+    void everyFailureCountsByItself() {
+        var trace =
+                declared()
+                        .at(400, new EntitiesMoved(P1, P2, 1000))
+                        .at(500, attempt(false), healed(P1, StatusReason.OPERATOR))
+                        .at(600, suspected(P1, StatusReason.HEARTBEAT_MISS), FAILED)
+                        .at(700, attempt(false))
+                        .at(800, OVER, BACK)
+                        .at(900, OUT)
+                        .at(1000, OVER, BACK)
+                        .build();
+
+        assertThat(unnecessary(trace)).containsExactly(600L);
+    }
+
+    /// P1 is out, and declared failed at 300 ms.
+    private static TraceBuilder declared() {
+        return new TraceBuilder()
+                .at(100, OUT)
+                .at(200, suspected(P1, StatusReason.HEARTBEAT_MISS))
+                .at(300, FAILED);
+    }
+
+    private static PhaseEntered phase(RecoveryPhase phase) {
+        return new PhaseEntered(P1, phase, 1);
+    }
+
+    private static AttemptFinished attempt(boolean succeeded) {
+        return new AttemptFinished(P1, 1, succeeded, false);
+    }
+
+    /// When failures were declared that turn out to be unnecessary, in milliseconds.
+    private static List<Long> unnecessary(Trace trace) {
+        var course = new Course(trace);
+        var found = new ArrayList<Long>();
+        course.comebacks()
+                .onUnnecessary((_, declared) -> found.add(declared.time().nanos() / 1_000_000));
+        course.read();
+        return found;
+    }
+}

@@ -1,0 +1,40 @@
+package io.faultline.benchmark;
+
+/// The heartbeat topologies (which node monitors which) that the scale benchmark measures, each
+/// with its failure detector settings and its largest cluster size.
+enum HeartbeatTopology {
+    COORDINATOR("coordinator", timeout("coordinator"), 100_000),
+    TREE("tree, fan-out 100", timeout("{ kind: tree, fanOut: 100 }"), 100_000),
+    RING("ring of 3", timeout("{ kind: ring, neighbours: 3 }"), 100_000),
+    FULL_MESH("full mesh", timeout("full-mesh"), 1_000),
+    VIEWS("views, 9 rings, 10 rounds a second", "{ kind: views, tolerance: 4 }", 10_000);
+
+    private final String title;
+    private final String detector;
+    private final int largest;
+
+    /// @param detector the detector settings, in scenario file syntax
+    /// @param largest the largest number of shards to measure
+    HeartbeatTopology(String title, String detector, int largest) {
+        this.title = title;
+        this.detector = detector;
+        this.largest = largest;
+    }
+
+    private static String timeout(String watch) {
+        return "{ kind: heartbeat-timeout, heartbeat: 500ms, watch: " + watch + " }";
+    }
+
+    String detector() {
+        return detector;
+    }
+
+    int largest() {
+        return largest;
+    }
+
+    @Override
+    public String toString() {
+        return title;
+    }
+}

@@ -1,0 +1,126 @@
+package io.faultline.benchmark;
+
+import io.faultline.kernel.Simulation;
+import io.faultline.kernel.entity.Entity;
+import io.faultline.kernel.entity.Kronos;
+import io.faultline.kernel.random.Exponential;
+import io.faultline.kernel.random.RandomStream;
+import io.faultline.scenario.Catalogue;
+import io.faultline.scenario.Run;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.ScenarioParser;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/// Benchmarks the time per seed of a search, from scenario to verdict, against the same number of
+/// bare kernel events (a minimal heartbeat loop). The ratio is the overhead of the model and the
+/// checks.
+///
+/// The two are measured alternately in this JVM, after a warm-up.
+public final class SeedCostBenchmark {
+
+    private static final String SCENARIO = "chaos/random-crash";
+    private static final int WARMUP = 400;
+    private static final int ROUNDS = 9;
+    private static final int SEEDS_A_ROUND = 40;
+
+    private SeedCostBenchmark() {}
+
+    /// Prints the time per seed and the ratio for each round, then their medians.
+    public static void main(String[] args) {
+        var scenario = new ScenarioParser().parse(Catalogue.load().find(SCENARIO), Map.of());
+        long seed = 1;
+        for (; seed <= WARMUP; seed++) {
+            beat(run(scenario, seed));
+        }
+        var seeds = new ArrayList<Double>();
+        var ratios = new ArrayList<Double>();
+        for (int round = 0; round < ROUNDS; round++) {
+            long events = 0;
+            long begin = System.nanoTime();
+            for (int i = 0; i < SEEDS_A_ROUND; i++) {
+                events += run(scenario, seed++);
+            }
+            long between = System.nanoTime();
+            for (int i = 0; i < SEEDS_A_ROUND; i++) {
+                beat(events / SEEDS_A_ROUND);
+            }
+            long end = System.nanoTime();
+            seeds.add((between - begin) / 1e6 / SEEDS_A_ROUND);
+            ratios.add((double) (between - begin) / (end - between));
+            System.err.printf(
+                    Locale.ROOT,
+                    "%.2f ms a seed of %d events, %.2f times as many bare events%n",
+                    seeds.getLast(),
+                    events / SEEDS_A_ROUND,
+                    ratios.getLast());
+        }
+        System.out.printf(
+                Locale.ROOT,
+                "%s: %.2f ms a seed, %.2f times as many bare events%n",
+                SCENARIO,
+                median(seeds),
+                median(ratios));
+    }
+
+    static double median(List<Double> values) {
+        return values.stream().sorted().toList().get(values.size() / 2);
+    }
+
+    private static long run(Scenario scenario, long seed) {
+        return Run.of(scenario.withSeed(seed), "benchmark", "benchmark")
+                .result()
+                .outcome()
+                .events();
+    }
+
+    /// Runs the given number of bare heartbeat events.
+    private static void beat(long events) {
+        var simulation =
+                new Simulation(
+                        new Simulation.Settings(1, events, "nothing that is to be repeated"));
+        simulation.within(() -> {
+            var hearts = new Heart[12];
+            Arrays.setAll(hearts, _ -> new Heart(hearts));
+            for (int i = 0; i < hearts.length; i++) {
+                hearts[i].random = Kronos.random("heart/" + i);
+                hearts[i].beat(i);
+            }
+        });
+        simulation.run();
+    }
+
+    /// Sends periodic heartbeats to the first entity.
+    @Entity
+    static final class Heart {
+        private static final long PERIOD = Duration.ofMillis(500).toNanos();
+        private static final long LATENCY = Duration.ofMillis(1).toNanos();
+        private static final Exponential JITTER = new Exponential(LATENCY);
+
+        private final Heart[] hearts;
+        private final long[] heard = new long[12];
+        private RandomStream random;
+
+        Heart(Heart[] hearts) {
+            this.hearts = hearts;
+        }
+
+        public void beat(int index) {
+            Kronos.timer(0, () -> this.send(index));
+            Kronos.timer(PERIOD, () -> this.beat(index));
+        }
+
+        public void send(int index) {
+            Kronos.after(LATENCY + JITTER.sampleNanos(random), () -> hearts[0].hear(index));
+        }
+
+        public void hear(int index) {
+            heard[index] = Kronos.currentTime();
+        }
+    }
+}

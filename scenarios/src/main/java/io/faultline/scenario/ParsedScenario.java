@@ -1,0 +1,100 @@
+package io.faultline.scenario;
+
+import io.faultline.scenario.format.Overrides;
+import io.faultline.scenario.format.Parameters;
+import io.faultline.scenario.format.Place;
+import io.faultline.scenario.format.Problems;
+import io.faultline.scenario.format.SettingLocations;
+import io.faultline.scenario.format.Yaml.Mapping;
+import io.faultline.scenario.preset.ParameterValue;
+import io.faultline.scenario.preset.PresetOverrides;
+import io.faultline.scenario.preset.SystemSettings;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// A parsed scenario together with its YAML tree and the source position of each setting, so that
+/// tools can point at a setting, or change it and parse the file again.
+///
+/// @param implied the defaults of an older format version that differ from the newest, as YAML
+///   values by path
+/// @param settings the settings of the real system whose preset the scenario uses, under that
+///   system's own names
+/// @param tree the file with the command line's overrides, before parameters and the preset are
+///   expanded
+/// @param folder the directory against which relative paths are resolved
+public record ParsedScenario(
+        Scenario scenario,
+        SettingLocations places,
+        Map<String, String> implied,
+        Map<String, ParameterValue> settings,
+        Mapping tree,
+        Optional<Path> folder) {
+
+    /// The settings of the real system, if the scenario uses a preset.
+    public Optional<SystemSettings> system() {
+        return places.preset().map(preset -> new SystemSettings(preset, settings, places));
+    }
+
+    /// The setting of the real system that a name from the command line means, if any.
+    public Optional<String> systemSetting(String name) {
+        return ScenarioParser.OVERRIDES.setting(tree, name);
+    }
+
+    /// Locates a setting of the real system, or the reference to the configuration file that
+    /// contains it. Empty if the setting has its default value.
+    public Optional<Place> placeOfSystemSetting(String name) {
+        var raw = SettingLocations.of(tree);
+        return ScenarioParser.OVERRIDES
+                .path(tree, name)
+                .flatMap(path -> raw.of(path.replace("\"", "")))
+                .or(() -> raw.of(PresetOverrides.AT + ".file"))
+                .filter(_ -> settings.containsKey(name));
+    }
+
+    /// The parameter that a setting consists of, as in `suspect: $timeout`.
+    public Optional<String> parameter(String path) {
+        return SettingLocations.of(tree).node(path).flatMap(Parameters::reference);
+    }
+
+    /// The same file with some settings changed.
+    ///
+    /// @param changes values by name, as for `--set`; an empty one removes the setting
+    /// @throws ScenarioException if the result is invalid
+    public ParsedScenario with(Map<String, Optional<String>> changes) {
+        var problems = new Problems();
+        return new ScenarioParser().read(edited(changes, problems), folder, problems);
+    }
+
+    /// The same file with further `--set` options, applied together.
+    ///
+    /// @throws ScenarioException if the result is invalid
+    public ParsedScenario withSettings(Map<String, String> sets) {
+        var problems = new Problems();
+        return new ScenarioParser()
+                .read(ScenarioParser.OVERRIDES.apply(tree, sets, problems), folder, problems);
+    }
+
+    /// The paths of the parameters that nothing refers to after some changes.
+    public List<String> unusedAfter(Map<String, Optional<String>> changes) {
+        return Parameters.unused(edited(changes, new Problems()), ScenarioParser.PARAMS).stream()
+                .map(name -> ScenarioParser.PARAMS + "." + name)
+                .toList();
+    }
+
+    private Mapping edited(Map<String, Optional<String>> changes, Problems problems) {
+        var edited = tree;
+        for (var change : changes.entrySet()) {
+            edited =
+                    change.getValue().isPresent()
+                            ? ScenarioParser.OVERRIDES.apply(
+                                    edited,
+                                    Map.of(change.getKey(), change.getValue().get()),
+                                    problems)
+                            : Overrides.remove(edited, change.getKey());
+        }
+        return edited;
+    }
+}

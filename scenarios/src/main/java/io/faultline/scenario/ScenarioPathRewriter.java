@@ -1,0 +1,112 @@
+package io.faultline.scenario;
+
+import io.faultline.scenario.format.Parameters;
+import io.faultline.scenario.format.Problems;
+import io.faultline.scenario.format.Yaml.Mapping;
+import io.faultline.scenario.format.Yaml.Scalar;
+import io.faultline.scenario.format.YamlReader;
+import io.faultline.scenario.format.YamlWriter;
+import io.faultline.scenario.program.AgentPaths;
+import io.faultline.scenario.program.ClassPath;
+import io.faultline.scenario.program.ProgramPaths;
+import io.faultline.scenario.program.SourceFile;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/// Rewrites the program paths in a scenario's YAML text between absolute and relative form. Saved
+/// files use paths relative to their own directory, so that a project can be moved or shared;
+/// everywhere else, paths are absolute.
+public final class ScenarioPathRewriter {
+
+    private static final String PROGRAMS = "programs";
+
+    private ScenarioPathRewriter() {}
+
+    /// Makes the paths relative to a directory, for saving the scenario there.
+    public static String into(Path folder, String scenario) {
+        return changed(scenario, places -> ClassPath.seenFrom(folder, places));
+    }
+
+    /// Makes the paths absolute in a scenario that was read from a directory.
+    public static String outOf(Path folder, String scenario) {
+        return changed(scenario, places -> ClassPath.inFull(places, folder));
+    }
+
+    /// The paths and class paths that the programs of a scenario name.
+    public static List<String> paths(String scenario) {
+        var paths = new ArrayList<String>();
+        changed(
+                scenario,
+                path -> {
+                    paths.add(path);
+                    return path;
+                });
+        return paths;
+    }
+
+    private static String changed(String scenario, UnaryOperator<String> places) {
+        if (!scenario.contains("\n" + PROGRAMS + ":")
+                || !(YamlReader.read("", scenario, new Problems()).orElse(null)
+                        instanceof Mapping whole)
+                || !(whole.get(PROGRAMS).orElse(null) instanceof Mapping programs)) {
+            return scenario;
+        }
+        var comments =
+                scenario.lines()
+                        .takeWhile(line -> line.startsWith("#"))
+                        .map(line -> line + "\n")
+                        .collect(Collectors.joining());
+        var changed = changed(agents(programs, places), "classPath", places);
+        for (var entry : programs.entries()) {
+            if (entry.value() instanceof Mapping program) {
+                var explicit = ProgramPaths.withDefaultDirectory(agents(program, places));
+                changed = changed.with(entry.name(), program(explicit, places));
+            }
+        }
+        return comments + YamlWriter.write(whole.with(PROGRAMS, changed));
+    }
+
+    private static Mapping agents(Mapping settings, UnaryOperator<String> places) {
+        return new AgentPaths(places).in(settings);
+    }
+
+    private static Mapping program(Mapping program, UnaryOperator<String> places) {
+        var files =
+                program.get("files").orElse(null) instanceof Mapping own
+                        ? program.with("files", changed(own, "folder", places))
+                        : changed(program, "files", places);
+        if (files.get("server").orElse(null) instanceof Mapping server) {
+            files = files.with("server", changed(changed(server, "path", places), "init", places));
+        }
+        if (files.get("versions").orElse(null) instanceof Mapping versions) {
+            var changed = versions;
+            for (var entry : versions.entries()) {
+                if (entry.value() instanceof Mapping version) {
+                    changed = changed.with(entry.name(), program(version, places));
+                }
+            }
+            files = files.with("versions", changed);
+        }
+        var built =
+                files.get("project").orElse(null) instanceof Mapping project
+                        ? files.with("project", changed(project, "directory", places))
+                        : changed(files, "project", places);
+        return changed(
+                changed(changed(built, "directory", places), "classPath", places),
+                "main",
+                main -> main.endsWith(SourceFile.SUFFIX) ? places.apply(main) : main);
+    }
+
+    /// Rewrites one path. Scenarios escape a dollar sign by doubling it.
+    private static Mapping changed(Mapping mapping, String key, UnaryOperator<String> change) {
+        if (!(mapping.get(key).orElse(null) instanceof Scalar(var place, var text, var type))) {
+            return mapping;
+        }
+        var path = change.apply(text.replace("$$", "$"));
+        return mapping.with(key, Parameters.protect(new Scalar(place, path, type)));
+    }
+}

@@ -1,0 +1,145 @@
+package io.faultline.scenario.campaign;
+
+import io.faultline.kernel.Outcome;
+import io.faultline.model.RecordCopier;
+import io.faultline.model.observation.ProgramObserved.ProgramExited;
+import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckId;
+import io.faultline.report.verdict.CheckKind;
+import io.faultline.report.verdict.Concern;
+import io.faultline.report.verdict.Judgement;
+import io.faultline.scenario.Run;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.ScenarioException;
+import io.faultline.scenario.execution.SimulationRunner;
+import io.faultline.scenario.judge.StartupFailure;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// A failure of the fault-free control run that precedes a search over real programs. It shows that
+/// the programs have a defect, or cannot be tested at all, even before any fault is injected.
+///
+/// The run uses the scenario's own seed, so every part of a split search gets the same result.
+///
+/// @param scenario the scenario without its faults
+/// @param finding the check that did not hold, and why
+/// @param isViolation whether it found a defect; otherwise the scenario cannot test anything, for
+///   example because a program does not start
+public record BaselineFailure(Scenario scenario, String finding, boolean isViolation) {
+
+    /// The file in the directory of a search that reproduces it.
+    public static final String FILE = "without-faults.yaml";
+
+    /// Whether a scenario has programs, and faults to leave out.
+    public static boolean appliesTo(Scenario scenario) {
+        return scenario.programs().isPresent()
+                && (!scenario.faults().isEmpty() || scenario.swarm().isPresent());
+    }
+
+    /// Runs a scenario without its faults.
+    ///
+    /// @param timeout the limit on the real time of a run
+    /// @return empty if nothing is wrong
+    public static Optional<BaselineFailure> failure(
+            Scenario scenario, LocalEngine engine, Optional<Duration> timeout) {
+        var calm =
+                RecordCopier.in(
+                        scenario.withoutParams(),
+                        "faults",
+                        List.of(),
+                        "swarm",
+                        Optional.empty(),
+                        "thresholds",
+                        Map.of());
+        return run(calm, engine, timeout)
+                .flatMap(run ->
+                        violation(scenario, run)
+                                .map(it -> new BaselineFailure(calm, sentence(it), true))
+                                .or(() ->
+                                        obstacle(scenario, run, engine, timeout)
+                                                .map(it ->
+                                                        new BaselineFailure(
+                                                                calm, sentence(it), false))));
+    }
+
+    /// Finds an observed safety violation. Missing events are ignored because they may need a
+    /// fault, as are all expected observations if the scenario lists explicit faults.
+    private static Optional<Judgement> violation(Scenario scenario, Run run) {
+        var aboutFaults =
+                scenario.faults().isEmpty()
+                        ? List.<CheckId>of()
+                        : scenario.expect().judge(run.result().trace(), scenario.phases()).stream()
+                                .map(it -> CheckKind.OBSERVATION.of(it.expected()))
+                                .toList();
+        return observedViolations(run).filter(it -> !aboutFaults.contains(it.check())).findFirst();
+    }
+
+    private static Stream<Judgement> observedViolations(Run run) {
+        return judgements(run, Answer.VIOLATED)
+                .filter(it -> it.concern() == Concern.SAFETY && it.witness().isPresent());
+    }
+
+    /// Finds a problem that prevents testing. It must recur with another seed and with the faults;
+    /// otherwise it may be a rare race, or the programs may depend on a fault.
+    private static Optional<Judgement> obstacle(
+            Scenario scenario, Run calm, LocalEngine engine, Optional<Duration> timeout) {
+        var exit = calm.falseStart();
+        return exit.map(StartupFailure::judgement)
+                .or(() -> incomplete(calm).findFirst())
+                .filter(obstacle ->
+                        run(scenario.withSeed(scenario.seed() + 1), engine, timeout)
+                                .filter(run -> observedViolations(run).findAny().isEmpty())
+                                .filter(run ->
+                                        exit.isPresent()
+                                                ? run.falseStart().isPresent()
+                                                        || exitsWithError(exit.get().program(), run)
+                                                : incomplete(run)
+                                                        .map(Judgement::check)
+                                                        .anyMatch(obstacle.check()::equals))
+                                .isPresent());
+    }
+
+    private static boolean exitsWithError(String program, Run run) {
+        for (var entry : run.result().trace().only(ProgramExited.class)) {
+            if (entry.actor().equals(program) && ((ProgramExited) entry.what()).code() != 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static Stream<Judgement> incomplete(Run run) {
+        return judgements(run, Answer.INCONCLUSIVE)
+                .filter(it -> it.concern() == Concern.COMPLETION);
+    }
+
+    private static Stream<Judgement> judgements(Run run, Answer answer) {
+        return run.result().verdict().judgements().stream().filter(it -> it.answer() == answer);
+    }
+
+    private static String sentence(Judgement judgement) {
+        return judgement.name() + ": " + judgement.finding();
+    }
+
+    /// Empty after an internal error, a timeout or a lack of memory. The search itself reports
+    /// these, with a seed.
+    private static Optional<Run> run(
+            Scenario scenario, LocalEngine engine, Optional<Duration> timeout) {
+        var options = new Run.Options("", "");
+        var limit = timeout.map(RunTimeout::new);
+        try (var _ = limit.orElse(null)) {
+            SimulationRunner.of(scenario).expectSeries();
+            return engine.run(scenario, limit.map(options::watchedBy).orElse(options))
+                    .filter(run -> run.failure().isEmpty() && !Signature.of(run).isProvisional())
+                    .filter(run -> run.result().outcome().ending() != Outcome.Ending.INTERRUPTED);
+        } catch (ScenarioException e) {
+            throw e;
+        } catch (RuntimeException _) {
+            return Optional.empty();
+        }
+    }
+}

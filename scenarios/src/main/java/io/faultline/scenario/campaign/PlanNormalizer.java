@@ -1,0 +1,112 @@
+package io.faultline.scenario.campaign;
+
+import io.faultline.scenario.Judge;
+import io.faultline.scenario.ScenarioException;
+import io.faultline.scenario.ScenarioParser;
+import io.faultline.scenario.ScenarioWriter;
+import io.faultline.scenario.Source;
+import io.faultline.scenario.format.Problems;
+import io.faultline.scenario.format.Yaml;
+import io.faultline.scenario.format.Yaml.Mapping;
+import io.faultline.scenario.format.Yaml.Scalar;
+import io.faultline.scenario.format.Yaml.Sequence;
+import io.faultline.scenario.format.YamlReader;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// Normalizes the plan (the scenario or the sweep cells) stored in a campaign's results directory,
+/// so that plans written by different Faultline versions can be compared.
+///
+/// A stored scenario spells out every default, but lacks settings that were added later. So it is
+/// parsed and written again by the current version before the comparison.
+public final class PlanNormalizer {
+
+    private static final Pattern ABOUT = Pattern.compile("(?m)^about: .*\\n");
+
+    /// The path in `programs.stepTime=1ms`, as in a cell's values and its replay command.
+    private static final Pattern ASSIGNED_PATH = Pattern.compile("(?<![\\w.])[\\w.]++(?==)");
+
+    private PlanNormalizer() {}
+
+    /// Normalizes the plan of a sweep or an estimate, which has one cell per line.
+    public static String ofSweep(String text) {
+        return text.lines().map(PlanNormalizer::ofCell).collect(Collectors.joining("\n"));
+    }
+
+    private static String ofCell(String line) {
+        var cell = new LinkedHashMap<>(Fields.read(line).values());
+        cell.computeIfPresent("scenario", (_, scenario) -> ofRuns(scenario.toString()));
+        cell.remove("skipped"); // an error message, whose wording differs between releases
+        return ASSIGNED_PATH
+                .matcher(cell.toString().replace("\n", "\\n"))
+                .replaceAll(path -> ScenarioParser.FORMER_KEYS.current(path.group()));
+    }
+
+    /// Normalizes a scenario and drops what cannot affect its runs: the `about` text, and whether
+    /// all guarantees are checked (as in faultline/v1) or only the named ones.
+    public static String ofRuns(String scenario) {
+        return ABOUT.matcher(inFull(scenario).replace("promises: all", "promises: named"))
+                .replaceFirst("");
+    }
+
+    /// Rewrites a scenario with every current setting, keeping the leading comments, which record
+    /// its parameter values. An unparsable text is returned unchanged, so it equals no valid one.
+    public static String inFull(String scenario) {
+        var comments =
+                scenario.lines()
+                        .takeWhile(line -> line.startsWith("#"))
+                        .map(line -> line + "\n")
+                        .collect(Collectors.joining());
+        try {
+            return comments
+                    + ScenarioWriter.write(
+                            new ScenarioParser(Judge.VOCABULARY)
+                                    .parse(new Source("plan", scenario), Map.of()));
+        } catch (ScenarioException e) {
+            return scenario;
+        }
+    }
+
+    /// Whether two scenarios are equal apart from their leading comments.
+    public static boolean isSame(String scenario, String other) {
+        return withoutComments(scenario).equals(withoutComments(other));
+    }
+
+    private static String withoutComments(String scenario) {
+        return scenario.lines()
+                .dropWhile(line -> line.startsWith("#"))
+                .collect(Collectors.joining("\n"));
+    }
+
+    /// Flattens a scenario into settings by path: `protocol.detector.suspect`, `faults[0].at`.
+    /// Renamed settings get their current keys. Empty if the text cannot be parsed.
+    public static SequencedMap<String, String> settings(String scenario) {
+        var settings = new LinkedHashMap<String, String>();
+        YamlReader.read("", scenario, new Problems()).ifPresent(tree -> add(settings, "", tree));
+        return settings;
+    }
+
+    private static void add(Map<String, String> settings, String path, Yaml value) {
+        switch (value) {
+            case Scalar scalar ->
+                    settings.put(ScenarioParser.FORMER_KEYS.current(path), scalar.text());
+            case Mapping(_, var entries) when entries.isEmpty() -> settings.put(path, "{}");
+            case Sequence(_, var items) when items.isEmpty() -> settings.put(path, "[]");
+            case Mapping(_, var entries) ->
+                    entries.forEach(entry ->
+                            add(
+                                    settings,
+                                    path.isEmpty() ? entry.name() : path + "." + entry.name(),
+                                    entry.value()));
+            case Sequence(_, var items) -> {
+                for (int i = 0; i < items.size(); i++) {
+                    add(settings, path + "[" + i + "]", items.get(i));
+                }
+            }
+        }
+    }
+}

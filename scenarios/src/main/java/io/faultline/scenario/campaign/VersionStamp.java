@@ -1,0 +1,100 @@
+package io.faultline.scenario.campaign;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/// The Faultline versions that executed the runs of a stored search or sweep, used to decide
+/// whether it can be resumed or merged. They are stamped into its plan file: in the first line of a
+/// scenario, or in every line of a list of sweep cells.
+///
+/// @param versions empty if the plan has no stamp
+public record VersionStamp(List<String> versions) {
+
+    private static final String COMMENT = "# by faultline ";
+    private static final String BEGIN = "{\"schemaVersion\":1,";
+    private static final Pattern VERSION =
+            Pattern.compile(
+                    "(?m)^# by faultline (.*)\n"
+                            + "|(?<=^\\{\"schemaVersion\":1,)\"version\":\"([^\"]*)\",");
+
+    /// Releases whose version includes the commit. Their results can be resumed and merged.
+    private static final List<String> RELEASES =
+            List.of("0.1.0-SNAPSHOT+16ee1b4205b0", "0.1.0-SNAPSHOT+53b80d33de2c");
+
+    /// The releases up to 53b80d3. Later ones do not belong here.
+    private static final List<String> BEFORE_CONNECTION_FAULTS = RELEASES.subList(0, 2);
+
+    private static final String AND = ", ";
+
+    public VersionStamp {
+        versions = List.copyOf(versions);
+    }
+
+    /// Reads the stamp of a plan.
+    public static VersionStamp in(String plan) {
+        return VERSION.matcher(plan)
+                .results()
+                .findFirst()
+                .map(found -> found.group(1) != null ? found.group(1) : found.group(2))
+                .map(VersionStamp::read)
+                .orElse(new VersionStamp(List.of()));
+    }
+
+    /// Reads what [#toString] has written.
+    public static VersionStamp read(String versions) {
+        return new VersionStamp(List.of(versions.split(AND)));
+    }
+
+    /// Removes the stamp from a plan.
+    public static String without(String plan) {
+        return VERSION.matcher(plan).replaceAll("");
+    }
+
+    /// Stamps a plan with these versions, replacing any earlier stamp.
+    public String into(String plan) {
+        var bare = without(plan);
+        return bare.startsWith(BEGIN)
+                ? bare.replaceAll(
+                        "(?m)^" + Pattern.quote(BEGIN), BEGIN + "\"version\":\"" + this + "\",")
+                : COMMENT + this + "\n" + bare;
+    }
+
+    /// Returns the union of both lists of versions.
+    public VersionStamp and(VersionStamp others) {
+        var all = new LinkedHashSet<>(versions);
+        all.addAll(others.versions);
+        return new VersionStamp(List.copyOf(all));
+    }
+
+    /// Whether the given version executed all runs.
+    public boolean isAll(String version) {
+        return versions.equals(List.of(version));
+    }
+
+    /// Whether the given version is known to be a different build, whose model may differ. The
+    /// first releases do not include their commit, so nothing is known about them.
+    public boolean isOtherModel(String version) {
+        return !versions.contains(version) && versions.stream().anyMatch(VersionStamp::namesCommit);
+    }
+
+    /// Whether all versions are releases.
+    public boolean areReleases() {
+        return versions.stream().allMatch(it -> !namesCommit(it) || RELEASES.contains(it));
+    }
+
+    /// Whether they precede the faults of connections and DNS in the default swarm of programs.
+    public boolean precedeConnectionFaults() {
+        return versions.stream()
+                .allMatch(it -> !namesCommit(it) || BEFORE_CONNECTION_FAULTS.contains(it));
+    }
+
+    private static boolean namesCommit(String version) {
+        return version.contains("+");
+    }
+
+    @Override
+    public String toString() {
+        return String.join(AND, versions);
+    }
+}

@@ -1,0 +1,102 @@
+package io.faultline.scenario.check;
+
+import io.faultline.model.cluster.Topology;
+import io.faultline.report.goal.OwnGoal;
+import io.faultline.report.invariant.OwnInvariant;
+import io.faultline.report.metric.Metric;
+import io.faultline.scenario.Programs;
+import io.faultline.scenario.format.Bindings;
+import io.faultline.scenario.format.Bindings.Binding;
+import io.faultline.scenario.format.Names;
+import io.faultline.scenario.format.Own;
+import io.faultline.scenario.format.Place;
+import io.faultline.scenario.format.Problems;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// The base class of the scenario validators. A validator inspects the values that were parsed
+/// successfully, even if other parts of the file are invalid, and adds its errors, with their
+/// source positions, to the shared list of problems.
+abstract class ScenarioValidator {
+
+    static final String COORDINATOR = Topology.COORDINATOR.name();
+
+    /// The kinds of names that may refer to a custom class, with the interface it must implement.
+    private static final Map<String, Class<?>> OWN =
+            Map.of(
+                    "goal", OwnGoal.class,
+                    "metric", Metric.class,
+                    "invariant", OwnInvariant.class,
+                    "guarantee", OwnInvariant.class);
+
+    final Bindings bindings;
+    final Problems problems;
+
+    ScenarioValidator(Bindings bindings, Problems problems) {
+        this.bindings = bindings;
+        this.problems = problems;
+    }
+
+    abstract void check();
+
+    List<Binding<String>> below(String path) {
+        return bindings.all(String.class).stream()
+                .filter(found -> found.path().startsWith(path))
+                .toList();
+    }
+
+    int size(String path) {
+        return bindings.at(path, Integer.class).map(Binding::value).orElse(0);
+    }
+
+    List<String> handlers() {
+        return below("protocol.handlers.").stream()
+                .filter(name -> name.path().endsWith("#key"))
+                .map(Binding::value)
+                .toList();
+    }
+
+    boolean hasPrograms() {
+        return bindings.at("programs", Programs.class).isPresent();
+    }
+
+    static String range(String letter, int size) {
+        return size == 1 ? letter + "0" : letter + "0 … " + letter + (size - 1);
+    }
+
+    void unknown(String what, Binding<?> found, String known, Collection<String> near) {
+        var name = found.value().toString();
+        problems.add(
+                found.place(),
+                () ->
+                        "unknown %s '%s'; known: %s%s"
+                                .formatted(what, name, known, Names.hint(name, near)));
+    }
+
+    void checkName(String what, String name, Place place, Set<String> known) {
+        var family = OWN.get(what);
+        if (!known.isEmpty() && family != null && Own.isMeant(name)) {
+            try {
+                Own.named(family, name);
+            } catch (IllegalArgumentException e) {
+                problems.add(place, e.getMessage());
+            }
+        } else if (!known.isEmpty() && !known.contains(name)) {
+            var sorted = known.stream().sorted().toList();
+            problems.add(
+                    place, "unknown %s '%s'%s".formatted(what, name, Names.known(name, sorted)));
+        }
+    }
+
+    static boolean isThere(Class<?> family, String own) {
+        try {
+            Own.named(family, own);
+            return true;
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,127 @@
+package io.faultline.scenario.check;
+
+import io.faultline.model.Protocol;
+import io.faultline.report.invariant.history.HistoryCheck;
+import io.faultline.report.verdict.Occurrence;
+import io.faultline.scenario.FormerDefaults;
+import io.faultline.scenario.Judge;
+import io.faultline.scenario.Programs;
+import io.faultline.scenario.Vocabulary;
+import io.faultline.scenario.format.Binder;
+import io.faultline.scenario.format.Bindings;
+import io.faultline.scenario.format.Bindings.Binding;
+import io.faultline.scenario.format.DataFiles;
+import io.faultline.scenario.format.FormatVersion;
+import io.faultline.scenario.format.Own;
+import io.faultline.scenario.format.Place;
+import io.faultline.scenario.format.Problems;
+import io.faultline.scenario.format.Unbinder;
+import io.faultline.scenario.format.Yaml.Mapping;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Validates a scenario that has no shards and consists only of the user's actors or programs. It
+/// rejects workloads, protocol settings, expectations and metrics that concern shards, because they
+/// would hold vacuously.
+public record ShardlessChecks(Bindings bindings, Vocabulary vocabulary, Problems problems) {
+
+    private static final List<String> EXPECTED =
+            List.of(
+                    "expect.always[",
+                    "expect.breaks[",
+                    "expect.tolerates[",
+                    "expect.never[",
+                    "expect.sometimes[",
+                    "expect.eventually[");
+
+    /// Expectations that apply to any system.
+    private static final Set<String> OF_ALL =
+            Set.of("time-monotone", "message-lost", "programs-up");
+
+    void check() {
+        if (bindings.at("topology.partitions", Integer.class).map(Binding::value).orElse(1) != 0) {
+            return;
+        }
+        bindings.at("workload", Object.class).ifPresent(it -> refuse("workload", it.place()));
+        bindings.at("protocol", Protocol.class).ifPresent(it -> checkParts(it.value()));
+        for (var name : bindings.all(String.class)) {
+            boolean isExpected =
+                    EXPECTED.stream().anyMatch(name.path()::startsWith) && isKnown(name.value());
+            boolean isMetric =
+                    name.path().startsWith("thresholds.")
+                            && name.path().endsWith("#key")
+                            && !MetricScope.hasPrograms(bindings)
+                            && !isMeasured(name.value());
+            if ((isExpected || isMetric)
+                    && !OF_ALL.contains(name.value())
+                    && HistoryCheck.named(name.value()).isEmpty()
+                    && !isOfPrograms(name.value())
+                    && !Own.isMeant(name.value())) {
+                refuse(name.value(), name.place());
+            }
+        }
+    }
+
+    /// An unknown name is reported as such, with a suggestion.
+    private boolean isKnown(String name) {
+        return Stream.of(
+                        vocabulary.always(),
+                        vocabulary.never(),
+                        vocabulary.diagnoses(),
+                        vocabulary.sometimes(),
+                        vocabulary.eventually())
+                .anyMatch(names -> names.isEmpty() || names.contains(name));
+    }
+
+    private boolean isOfPrograms(String name) {
+        return name.equals(Judge.ANYTHING)
+                ? bindings.at("programs", Programs.class).isPresent()
+                : Arrays.stream(Occurrence.values())
+                        .anyMatch(it -> it.isOfPrograms() && it.label().equals(name));
+    }
+
+    /// Rejects protocol settings that differ from their defaults, since they would have no effect.
+    private void checkParts(Protocol protocol) {
+        for (var part : Unbinder.tree(protocol).entries()) {
+            if (!part.name().equals("actors")
+                    && Standard.PROTOCOLS.stream()
+                            .map(standard -> standard.get(part.name()))
+                            .noneMatch(Optional.of(part.value())::equals)) {
+                bindings.at("protocol." + part.name(), Object.class)
+                        .ifPresent(it -> refuse(part.name(), it.place()));
+            }
+        }
+    }
+
+    /// Whether a metric applies to any system, with or without shards.
+    public static boolean isMeasured(String metric) {
+        return metric.startsWith("message");
+    }
+
+    private void refuse(String what, Place place) {
+        problems.add(
+                place,
+                "'%s' requires shards, but the scenario defines none; remove it, or set topology.partitions"
+                        .formatted(what));
+    }
+
+    /// The default protocol of each format version, expressed in the newest version. Initialized
+    /// lazily, because few scenarios need it.
+    private static final class Standard {
+        static final List<Mapping> PROTOCOLS =
+                FormerDefaults.VERSIONS.stream().map(Standard::of).toList();
+
+        private static Mapping of(FormatVersion version) {
+            var problems = new Problems();
+            var nothing = new Mapping(Place.whole(""), List.of());
+            return Unbinder.tree(
+                    new Binder(problems, DataFiles.none(problems), version)
+                            .bind(Protocol.class, nothing, "protocol")
+                            .orElseThrow());
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package io.faultline.scenario.cli;
+
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.store.BuildManifest;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/// Ensures that all runs of a search or sweep use the same build of the user's code, because a seed
+/// that passes on one build says nothing about another. It compares [BuildManifest]s before runs
+/// are resumed or merged, and again at the end.
+final class BuildGuard {
+
+    private final List<Scenario> scenarios;
+    private final PrintWriter err;
+    private final BuildManifest atStart;
+
+    BuildGuard(List<Scenario> scenarios, PrintWriter err) {
+        this.scenarios = List.copyOf(scenarios);
+        this.err = err;
+        this.atStart = now();
+    }
+
+    private BuildManifest now() {
+        return BuildManifest.of(scenarios.stream());
+    }
+
+    boolean hasPrograms() {
+        return scenarios.stream().anyMatch(scenario -> scenario.programs().isPresent());
+    }
+
+    /// Rejects the runs in a directory if they come from another build.
+    void check(Path results) throws IOException {
+        var stored = BuildManifest.in(results);
+        var changes = stored.flatMap(it -> it.changesIn(atStart));
+        if (changes.isPresent()) {
+            throw new UsageException(
+                    "the runs in %s come from a different build: %s; restore that build, or start again with --out"
+                            .formatted(results, changes.get()));
+        }
+        if (stored.isEmpty() && !atStart.files().isEmpty()) {
+            err.println(
+                    "faultline: %s does not record the build of its runs; assuming the current build"
+                            .formatted(results));
+        }
+    }
+
+    void store(Path results) throws IOException {
+        atStart.write(results);
+    }
+
+    /// Whether nothing was rebuilt while the campaign ran. Otherwise this warns, and marks the runs
+    /// so that they cannot be resumed or merged.
+    boolean hasLasted(Path results) throws IOException {
+        BuildManifest atEnd;
+        try {
+            atEnd = now();
+        } catch (IllegalArgumentException | UncheckedIOException _) {
+            atEnd = new BuildManifest(List.of()); // A jar is gone, or a source does not compile.
+        }
+        var changes = atStart.changesIn(atEnd);
+        if (changes.isPresent()) {
+            atStart.and(atEnd).write(results);
+            err.println(
+                    "faultline: these runs are inconclusive because they may come from different"
+                            + " builds: while they ran, "
+                            + changes.get());
+        }
+        return changes.isEmpty();
+    }
+}

@@ -1,0 +1,52 @@
+package io.faultline.scenario.cli;
+
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/// A JVM shutdown hook for graceful Ctrl-C handling. It tells the running command to stop, then
+/// delays the exit until the command has cleaned up and closed this object, or a timeout expires.
+final class GracefulShutdown implements AutoCloseable {
+
+    private final CountDownLatch over = new CountDownLatch(1);
+    private final Thread interrupter;
+    private volatile boolean hasCome;
+
+    /// Registers the hook.
+    ///
+    /// @param patience the longest time for which the exit is delayed
+    /// @param told asks the command to stop
+    GracefulShutdown(Duration patience, Runnable told) {
+        interrupter =
+                Thread.ofPlatform()
+                        .unstarted(() -> {
+                            hasCome = true;
+                            told.run();
+                            try {
+                                isOverWithin(patience);
+                            } catch (InterruptedException _) {
+                                Thread.currentThread().interrupt();
+                            }
+                        });
+        Runtime.getRuntime().addShutdownHook(interrupter);
+    }
+
+    /// Whether the JVM has begun to shut down.
+    boolean hasCome() {
+        return hasCome;
+    }
+
+    /// Waits up to the given time for the command to finish.
+    boolean isOverWithin(Duration time) throws InterruptedException {
+        return over.await(time.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    /// Signals that cleanup is complete. During a shutdown, the JVM may exit right after this.
+    @Override
+    public void close() {
+        over.countDown();
+        if (!hasCome) {
+            Runtime.getRuntime().removeShutdownHook(interrupter);
+        }
+    }
+}

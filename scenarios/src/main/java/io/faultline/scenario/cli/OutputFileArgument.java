@@ -1,0 +1,60 @@
+package io.faultline.scenario.cli;
+
+import io.faultline.report.WholeFile;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// An output file given on the command line, which may refer to an open file descriptor such as
+/// `/dev/stdout` or `/dev/fd/3`, directly or through symlinks. A descriptor is appended to, so that
+/// earlier output survives; an ordinary file is replaced.
+record OutputFileArgument(Path path) {
+
+    private static final int MOST_LINKS = 40;
+    private static final Pattern DESCRIPTORS =
+            Pattern.compile("/proc/\\d+(/task/\\d+)?/fd|/dev/fd");
+
+    /// Returns the writer of standard output or standard error, if the path refers to either.
+    Optional<PrintWriter> writer(PrintWriter out, PrintWriter err) throws IOException {
+        return switch (descriptor().orElse("")) {
+            case "1" -> Optional.of(out);
+            case "2" -> Optional.of(err);
+            default -> Optional.empty();
+        };
+    }
+
+    /// Writes a text to a file that has no [#writer].
+    void write(String text) throws IOException {
+        if (descriptor().isEmpty()) {
+            WholeFile.write(path, text);
+        } else {
+            Files.write(
+                    path,
+                    text.getBytes(StandardCharsets.UTF_8),
+                    StandardOpenOption.WRITE,
+                    StandardOpenOption.APPEND);
+        }
+    }
+
+    /// Returns the descriptor number that the path refers to, if any. Symlinks are followed one at
+    /// a time, because the last one leads from the descriptor to the underlying file.
+    private Optional<String> descriptor() throws IOException {
+        var file = path.toAbsolutePath();
+        for (int link = 0; link < MOST_LINKS && file.getParent() != null; link++) {
+            if (DESCRIPTORS.matcher(file.getParent().toRealPath().toString()).matches()) {
+                return Optional.of(file.getFileName().toString());
+            }
+            if (!Files.isSymbolicLink(file)) {
+                break;
+            }
+            file = file.resolveSibling(Files.readSymbolicLink(file));
+        }
+        return Optional.empty();
+    }
+}

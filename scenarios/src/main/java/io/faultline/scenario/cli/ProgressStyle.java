@@ -1,0 +1,66 @@
+package io.faultline.scenario.cli;
+
+/// The styles in which a long-running command prints its progress: a terminal bar, plain lines,
+/// JSON lines or nothing. The selected style is polled once a second for the text to print.
+enum ProgressStyle {
+
+    /// A single line that is redrawn in place on a terminal.
+    BAR {
+        /// Disables line wrapping, so that a narrow terminal truncates the bar.
+        @Override
+        String text(HowFar now, long second) {
+            return "\r\u001b[?7l" + now.bar() + "\u001b[K\u001b[?7h";
+        }
+
+        @Override
+        String erasure() {
+            return "\r\u001b[K";
+        }
+    },
+
+    /// A line after 1, 2, 4, 8 seconds and so on, then every five minutes, because CI servers kill
+    /// jobs that are silent for ten.
+    PLAIN {
+        @Override
+        String text(HowFar now, long second) {
+            boolean isDue = second < STEADY ? Long.bitCount(second) == 1 : second % STEADY == 0;
+            return isDue ? now.words() + "\n" : "";
+        }
+    },
+
+    /// Like [#PLAIN], but silent for the first ten seconds, so short commands print nothing.
+    PATIENT {
+        @Override
+        String text(HowFar now, long second) {
+            return second < SOON ? "" : PLAIN.text(now, second);
+        }
+    },
+
+    /// A JSON object on each line.
+    JSON {
+        @Override
+        String text(HowFar now, long second) {
+            return now.json() + "\n";
+        }
+    },
+
+    NONE {
+        @Override
+        String text(HowFar now, long second) {
+            return "";
+        }
+    };
+
+    private static final long SOON = 10;
+    private static final long STEADY = 300;
+
+    /// Returns the text to print now, which may be empty.
+    ///
+    /// @param second the elapsed seconds, starting at 1
+    abstract String text(HowFar now, long second);
+
+    /// Returns the control sequence that erases the last [#text], if this style erases it.
+    String erasure() {
+        return "";
+    }
+}

@@ -1,0 +1,388 @@
+package io.faultline.scenario.cli;
+
+import static java.util.stream.Collectors.joining;
+
+import io.faultline.kernel.Observation;
+import io.faultline.model.Definition;
+import io.faultline.model.Kind;
+import io.faultline.model.Protocol;
+import io.faultline.model.cluster.Topology;
+import io.faultline.model.detector.FailureDetector;
+import io.faultline.model.detector.SuspicionSettings;
+import io.faultline.model.fault.Selector;
+import io.faultline.model.leadership.Leadership;
+import io.faultline.model.network.MessageKind;
+import io.faultline.model.observation.Observed;
+import io.faultline.model.quorum.Quorum;
+import io.faultline.model.recovery.RecoverySettings;
+import io.faultline.model.workload.Workload;
+import io.faultline.report.diagnosis.Diagnosis;
+import io.faultline.report.goal.Goal;
+import io.faultline.report.invariant.Invariant;
+import io.faultline.report.metric.Metric;
+import io.faultline.report.metric.Tag;
+import io.faultline.report.verdict.Occurrence;
+import io.faultline.scenario.Catalogue;
+import io.faultline.scenario.PlannedAction;
+import io.faultline.scenario.PlannedFault;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.ScenarioParser;
+import io.faultline.scenario.Source;
+import io.faultline.scenario.format.Durations;
+import io.faultline.scenario.format.SettingsReference;
+import io.faultline.scenario.lint.LintRule;
+import io.faultline.scenario.preset.Preset;
+import io.faultline.scenario.preset.Presets;
+import io.faultline.scenario.reference.ReferencePage;
+import io.faultline.scenario.reference.ReferenceSection;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Generates the pages of the reference manual (settings, faults, invariants, metrics, commands and
+/// so on) from the annotations and registries in the code, so that they stay current.
+public final class ReferencePages {
+
+    private static final List<Tag> PLACE =
+            List.of(Tag.PARTITION, Tag.NODE, Tag.REGION, Tag.ZONE, Tag.RACK);
+
+    private ReferencePages() {}
+
+    /// Returns the pages in listing order. Their contents are generated lazily.
+    public static List<ReferencePage> all() {
+        var settings =
+                new SettingsReference(
+                                Map.of(Selector.class, "nodes", Quorum.class, "protocol.quorum"))
+                        .with("topology", "topology", Topology.class)
+                        .with("detector", "protocol.detector", FailureDetector.class)
+                        .with("detector", "protocol.suspicion", SuspicionSettings.class)
+                        .with("recovery", "protocol.recovery", RecoverySettings.class)
+                        .with("leadership", "protocol.leadership", Leadership.class)
+                        .with("workload", "workload", Workload.class)
+                        .with("faults", "faults", PlannedFault.class)
+                        .with("faults", "nodes", Selector.class)
+                        .with("actions", "script", PlannedAction.class)
+                        .with("protocol", "protocol", Protocol.class)
+                        .with("scenario", "", Scenario.class);
+        return List.of(
+                new ReferencePage(
+                        "scenario", "keys of a scenario file", () -> scenarioFiles(settings)),
+                new ReferencePage(
+                        "topology", "nodes, network and buckets", () -> settings.of("topology")),
+                new ReferencePage("faults", "faults and their timing", () -> settings.of("faults")),
+                new ReferencePage("detector", "failure detectors", () -> settings.of("detector")),
+                new ReferencePage(
+                        "recovery", "how failed shards recover", () -> settings.of("recovery")),
+                new ReferencePage(
+                        "leadership",
+                        "leader election and handover",
+                        () -> settings.of("leadership")),
+                new ReferencePage(
+                        "protocol", "all other protocol settings", () -> settings.of("protocol")),
+                new ReferencePage("workload", "client load", () -> settings.of("workload")),
+                new ReferencePage(
+                        "actions",
+                        "scripted operator and test actions",
+                        () -> settings.of("actions")),
+                new ReferencePage(
+                        "invariants",
+                        "invariants, guarantees and goals that a run is checked against",
+                        ReferencePages::expectations),
+                new ReferencePage(
+                        "diagnoses",
+                        "failure patterns that every run is checked for",
+                        ReferencePages::diagnoses),
+                new ReferencePage(
+                        "metrics", "metrics measured in every run", ReferencePages::metrics),
+                new ReferencePage(
+                        "events", "observations recorded in the trace", ReferencePages::events),
+                new ReferencePage("presets", "settings of real systems", ReferencePages::presets),
+                new ReferencePage(
+                        "lint", "rules that detect contradictory settings", ReferencePages::lint),
+                new ReferencePage(
+                        "commands", "commands, options and exit codes", CommandReference::sections),
+                new ReferencePage(
+                        "files", "output files and their fields", OutputFileReference::sections),
+                new ReferencePage(
+                        "scenarios",
+                        "scenarios bundled with Faultline",
+                        ReferencePages::scenarios));
+    }
+
+    private static List<ReferenceSection> scenarioFiles(SettingsReference settings) {
+        return Stream.concat(settings.of("scenario").stream(), Stream.of(SettingsReference.types()))
+                .toList();
+    }
+
+    private static List<ReferenceSection> expectations() {
+        return List.of(
+                invariants(
+                        "built-in invariants",
+                        "These hold in every run, regardless of settings. A violation is a bug in"
+                                + " Faultline.",
+                        Invariant::isLaw),
+                invariants(
+                        "guarantees",
+                        "A protocol that acts on a wrong view of the cluster can violate these. Use"
+                                + " them in `always`, `breaks` and `tolerates`.",
+                        invariant -> !invariant.isLaw()),
+                new ReferenceSection(
+                        "goals",
+                        "Use these in `eventually`.",
+                        List.of("Goal", "Requires", "Reached when"),
+                        Goal.all().stream()
+                                .map(goal ->
+                                        List.of(
+                                                code(goal.name()),
+                                                goal.need()
+                                                        .map(need -> code(Kind.name(need)))
+                                                        .orElse(""),
+                                                goal.description()))
+                                .toList()),
+                new ReferenceSection(
+                        "occurrences",
+                        "Use these, or [diagnoses](diagnoses.md), in `never` and `sometimes`.",
+                        List.of("Name", "Occurs when"),
+                        Arrays.stream(Occurrence.values())
+                                .map(it ->
+                                        List.of(code(it.label()), SettingsReference.definition(it)))
+                                .toList()));
+    }
+
+    private static ReferenceSection invariants(
+            String title, String text, Predicate<Invariant> which) {
+        return new ReferenceSection(
+                title,
+                text,
+                List.of("Name", "Condition"),
+                Invariant.all().stream()
+                        .filter(which)
+                        .map(invariant -> List.of(code(invariant.key()), invariant.description()))
+                        .toList());
+    }
+
+    private static List<ReferenceSection> diagnoses() {
+        return List.of(
+                new ReferenceSection(
+                        "diagnoses",
+                        "T is the time of the last disturbance: the end of a fault, a crash or"
+                            + " restart caused by a fault, or a scripted action. B is the sum of"
+                            + " all configured delays on the slowest recovery path, and W is 2 ·"
+                            + " B.",
+                        List.of("Name", "Subtypes", "Concerns", "Definition"),
+                        Diagnosis.all().stream()
+                                .map(it ->
+                                        List.of(
+                                                code(it.name()),
+                                                it.subtypes().stream()
+                                                        .map(ReferencePages::code)
+                                                        .collect(joining(", ")),
+                                                it.concern().map(Kind::name).orElse("a warning"),
+                                                definition(it.getClass())))
+                                .toList()));
+    }
+
+    private static List<ReferenceSection> metrics() {
+        return List.of(
+                new ReferenceSection(
+                        "metrics",
+                        "In the Tags column, place stands for `partition`, `node`, `region`, `zone`"
+                                + " and `rack`.",
+                        List.of("Metric", "Tags", "Meaning"),
+                        Metric.all().stream()
+                                .map(metric ->
+                                        List.of(
+                                                code(metric.key()),
+                                                tags(metric),
+                                                metric.description()))
+                                .toList()),
+                new ReferenceSection(
+                        "tags",
+                        "A tag selects a subset of a metric, as in `failures{region:tokyo}`.",
+                        List.of("Tag", "Values", "Meaning"),
+                        Arrays.stream(Tag.values())
+                                .map(tag ->
+                                        List.of(
+                                                code(tag.label()),
+                                                tag.choices().stream()
+                                                        .map(ReferencePages::code)
+                                                        .collect(joining(", ")),
+                                                SettingsReference.definition(tag)))
+                                .toList()));
+    }
+
+    private static String tags(Metric metric) {
+        var tags = new ArrayList<>(metric.tags());
+        boolean hasPlace = tags.containsAll(PLACE);
+        if (hasPlace) {
+            tags.removeAll(PLACE);
+        }
+        return Stream.concat(
+                        hasPlace ? Stream.of("place") : Stream.of(),
+                        tags.stream().map(tag -> code(tag.label())).distinct())
+                .collect(joining(", "));
+    }
+
+    /// Groups the observations by the part of the model that emits them.
+    private static List<ReferenceSection> events() {
+        var families = new LinkedHashMap<String, List<Class<?>>>();
+        families.put("observations", records(Observed.class));
+        for (var part : Observed.OfPart.class.getPermittedSubclasses()) {
+            families.put(Kind.name(part).replace("-observed", "") + " observations", records(part));
+        }
+        return Stream.concat(
+                        families.entrySet().stream()
+                                .map(family ->
+                                        new ReferenceSection(
+                                                family.getKey(),
+                                                "",
+                                                List.of("Observation", "Fields", "Observed when"),
+                                                family.getValue().stream()
+                                                        .map(ReferencePages::observation)
+                                                        .toList())),
+                        Stream.of(messages()))
+                .toList();
+    }
+
+    private static List<Class<?>> records(Class<?> family) {
+        return Stream.<Class<?>>of(family.getPermittedSubclasses())
+                .filter(Class::isRecord)
+                .filter(Observation.class::isAssignableFrom)
+                .toList();
+    }
+
+    private static List<String> observation(Class<?> kind) {
+        return List.of(
+                code(Kind.name(kind)),
+                Stream.of(kind.getRecordComponents())
+                        .map(part -> code(Kind.kebab(part.getName())))
+                        .collect(joining(", ")),
+                definition(kind));
+    }
+
+    private static ReferenceSection messages() {
+        return new ReferenceSection(
+                "messages",
+                "Network faults can be restricted to specific message kinds. A reliable message is"
+                        + " retransmitted if it is lost.",
+                List.of("Message", "Reliable", "Meaning"),
+                Arrays.stream(MessageKind.values())
+                        .map(kind ->
+                                List.of(
+                                        code(Kind.name(kind)),
+                                        kind.isReliable() ? "yes" : "no",
+                                        SettingsReference.definition(kind)))
+                        .toList());
+    }
+
+    private static List<ReferenceSection> presets() {
+        return Presets.names().stream().map(ReferencePages::preset).toList();
+    }
+
+    private static ReferenceSection preset(String name) {
+        var preset = Presets.named(name);
+        var formulas = Presets.formulas(name);
+        return new ReferenceSection(
+                name,
+                "%s ([%s](%s)).%s According to its documentation: %s. According to its source code: %s.%s"
+                        .formatted(
+                                preset.about(),
+                                preset.version(),
+                                preset.sources().getFirst(),
+                                preset.noticed()
+                                        .map(Durations::print)
+                                        .map(" A failure is detected within %s."::formatted)
+                                        .orElse(""),
+                                preset.documented(),
+                                preset.decides().stream()
+                                        .map(ReferencePages::fact)
+                                        .collect(joining("; ")),
+                                preset.missing().isEmpty()
+                                        ? ""
+                                        : " Not modelled: %s."
+                                                .formatted(String.join("; ", preset.missing()))),
+                List.of("Setting", "Default", "Aliases", "Determines"),
+                Presets.parameters(name).entrySet().stream()
+                        .map(entry ->
+                                List.of(
+                                        code(entry.getKey()),
+                                        code(entry.getValue().is()),
+                                        entry.getValue().or().stream()
+                                                .map(ReferencePages::code)
+                                                .collect(joining(", ")),
+                                        formulas.entrySet().stream()
+                                                .filter(it -> it.getValue().goesBy(entry.getKey()))
+                                                .map(it -> code(it.getKey()))
+                                                .collect(joining(", "))))
+                        .toList());
+    }
+
+    /// Formats a fact about a real system with links to its sources: `raft.go, line 862`.
+    private static String fact(Preset.Fact fact) {
+        return fact.what()
+                + fact.lines().stream()
+                        .map(line -> {
+                            var parts = line.substring(line.lastIndexOf('/') + 1).split("#L");
+                            return parts.length == 2
+                                    ? "[%s, line %s](%s)".formatted(parts[0], parts[1], line)
+                                    : "[documentation](%s)".formatted(line);
+                        })
+                        .collect(joining(", ", " (", ")"));
+    }
+
+    private static List<ReferenceSection> lint() {
+        return List.of(
+                new ReferenceSection(
+                        "rules",
+                        "",
+                        List.of("Rule", "Requirement"),
+                        LintRule.all().stream()
+                                .map(rule ->
+                                        List.of(code(rule.name()), definition(rule.getClass())))
+                                .toList()));
+    }
+
+    /// Lists the bundled scenarios, with one section per directory.
+    private static List<ReferenceSection> scenarios() {
+        var folders = new LinkedHashMap<String, List<Source>>();
+        Catalogue.load()
+                .all()
+                .forEach(source -> {
+                    int slash = source.name().indexOf('/');
+                    var folder =
+                            slash < 0 ? "standalone scenarios" : source.name().substring(0, slash);
+                    folders.merge(
+                            folder,
+                            List.of(source),
+                            (before, one) -> Stream.concat(before.stream(), one.stream()).toList());
+                });
+        return folders.entrySet().stream()
+                .map(folder ->
+                        new ReferenceSection(
+                                folder.getKey(),
+                                "",
+                                List.of("Scenario", "About"),
+                                folder.getValue().stream().map(ReferencePages::scenario).toList()))
+                .toList();
+    }
+
+    private static List<String> scenario(Source source) {
+        return List.of(
+                code(source.name()),
+                new ScenarioParser().parse(source, Map.of()).about().orElse(""));
+    }
+
+    private static String definition(Class<?> kind) {
+        var definition = kind.getAnnotation(Definition.class);
+        return definition == null ? "" : definition.value();
+    }
+
+    private static String code(String name) {
+        return "`" + name + "`";
+    }
+}

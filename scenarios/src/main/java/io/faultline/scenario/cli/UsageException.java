@@ -1,0 +1,24 @@
+package io.faultline.scenario.cli;
+
+import java.util.function.Supplier;
+
+/// Thrown for an invalid command line. [Main] prints the message and a pointer to the help.
+final class UsageException extends RuntimeException {
+
+    UsageException(String message) {
+        super(message);
+    }
+
+    UsageException(IllegalArgumentException cause) {
+        super(cause.getMessage(), cause);
+    }
+
+    /// Evaluates user input, converting an `IllegalArgumentException` into a usage error.
+    static <T> T ifInvalid(Supplier<T> something) {
+        try {
+            return something.get();
+        } catch (IllegalArgumentException e) {
+            throw new UsageException(e);
+        }
+    }
+}

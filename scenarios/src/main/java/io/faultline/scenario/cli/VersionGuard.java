@@ -1,0 +1,60 @@
+package io.faultline.scenario.cli;
+
+import io.faultline.scenario.campaign.VersionStamp;
+
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.Spec.Target;
+
+import java.nio.file.Path;
+
+/// The picocli mixin with `--mix-versions`. It guards against resuming or merging runs from another
+/// Faultline version, whose simulation model may differ, with an error or a warning.
+final class VersionGuard {
+
+    @Option(
+            names = "--mix-versions",
+            description =
+                    "Reuses runs from another version of Faultline, even though its model may"
+                            + " differ.")
+    private boolean areMixed;
+
+    @Spec(Target.MIXEE)
+    private CommandSpec spec;
+
+    /// Checks the versions of a directory's runs before more runs are added.
+    void check(Path folder, VersionStamp there) {
+        check(folder, there, false);
+    }
+
+    /// Accepts runs from a release with a warning, unless they ran programs: the simulated host has
+    /// changed since, and early releases did not record the build that they ran.
+    void check(Path folder, VersionStamp there, boolean hasPrograms) {
+        if (there.isAll(Version.text())) {
+            return;
+        }
+        var said =
+                "the runs in %s come from %s, but this is faultline %s"
+                        .formatted(
+                                folder,
+                                there.versions().isEmpty()
+                                        ? "an earlier version"
+                                        : "faultline " + there,
+                                Version.text());
+        if (!areMixed
+                && there.isOtherModel(Version.text())
+                && (hasPrograms || !there.areReleases())) {
+            throw new UsageException(
+                    said
+                            + ", whose model may differ; start again with --out, or combine them"
+                            + " with --mix-versions");
+        }
+        spec.commandLine()
+                .getErr()
+                .println(
+                        "faultline: "
+                                + said
+                                + "; fixes between these versions may affect the results");
+    }
+}

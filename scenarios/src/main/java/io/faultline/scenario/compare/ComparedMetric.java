@@ -1,0 +1,92 @@
+package io.faultline.scenario.compare;
+
+import io.faultline.report.metric.Metric;
+import io.faultline.report.metric.Metric.Family;
+import io.faultline.report.metric.Statistic;
+import io.faultline.report.text.Quantity;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.Optional;
+
+/// Names one number per run that can be compared between results: a scalar metric, or a statistic
+/// of a distribution, such as `detection.latency p99`. Also formats values in the metric's unit.
+///
+/// @param name the name used in result files
+public record ComparedMetric(String name) {
+
+    /// The fraction of conclusive runs that fail.
+    public static final ComparedMetric FAILING = new ComparedMetric("failing.runs");
+
+    private static final MathContext FOUR_DIGITS = new MathContext(4);
+    private static final int MANY = 10_000;
+
+    public enum Unit {
+        TIME,
+        SHARE,
+        NUMBER
+    }
+
+    /// The metric's name with its tag filter, without the statistic.
+    public String metric() {
+        return name.substring(0, end());
+    }
+
+    /// The statistic, if the metric has samples.
+    public Optional<Statistic> statistic() {
+        var text = name.substring(end()).strip();
+        try {
+            return text.isEmpty() ? Optional.empty() : Optional.of(Statistic.parse(text));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    /// The index at which the metric ends. Tags may contain spaces.
+    private int end() {
+        int space = name.indexOf(' ', name.indexOf('}') + 1);
+        return space < 0 ? name.length() : space;
+    }
+
+    public Unit unit() {
+        var statistic = statistic();
+        if (statistic.isPresent()) {
+            return statistic.get() == Statistic.Plain.COUNT ? Unit.NUMBER : Unit.TIME;
+        }
+        return this.equals(FAILING) || isShare() ? Unit.SHARE : Unit.NUMBER;
+    }
+
+    private boolean isShare() {
+        int tags = name.indexOf('{');
+        var whole = tags < 0 ? name : name.substring(0, tags);
+        return Metric.all().stream()
+                .anyMatch(metric -> metric.family() == Family.SHARE && metric.key().equals(whole));
+    }
+
+    /// Formats a value with its unit.
+    public String written(double value) {
+        return switch (unit()) {
+            case TIME -> Quantity.time(Math.round(value));
+            case SHARE -> Quantity.share(value);
+            case NUMBER -> number(value);
+        };
+    }
+
+    /// Formats a change with its sign and unit.
+    public String change(double value) {
+        var size = Math.abs(value);
+        return (value < 0 ? "-" : "+")
+                + (unit() == Unit.SHARE ? number(100 * size) + " points" : written(size));
+    }
+
+    private static String number(double value) {
+        return Math.abs(value) >= MANY
+                ? Quantity.count(Math.round(value))
+                : BigDecimal.valueOf(value).round(FOUR_DIGITS).stripTrailingZeros().toPlainString();
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}

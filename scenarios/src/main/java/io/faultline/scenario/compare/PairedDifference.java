@@ -1,0 +1,99 @@
+package io.faultline.scenario.compare;
+
+import io.faultline.scenario.campaign.Confidence;
+
+import org.apache.commons.math3.distribution.BetaDistribution;
+
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/// The paired samples of one metric in base and new results. Computes the mean change, its p-value
+/// (with [SignFlipTest]) and its confidence interval.
+///
+/// @param figure the metric
+/// @param before the base values, one for each pair of runs
+/// @param after the new values, in the same order
+public record PairedDifference(ComparedMetric figure, double[] before, double[] after)
+        implements MetricChange {
+
+    private static final double MISSED = 0.05;
+
+    @Override
+    public int pairs() {
+        return before.length;
+    }
+
+    @Override
+    public double from() {
+        return Arrays.stream(before).average().orElse(Double.NaN);
+    }
+
+    @Override
+    public double to() {
+        return Arrays.stream(after).average().orElse(Double.NaN);
+    }
+
+    @Override
+    public double change() {
+        return Arrays.stream(beyond(1, 0)).average().orElse(Double.NaN);
+    }
+
+    @Override
+    public boolean isNone() {
+        return Arrays.stream(beyond(1, 0)).allMatch(value -> value == 0);
+    }
+
+    /// The number of pairs in which the metric increases.
+    long larger() {
+        return Arrays.stream(beyond(1, 0)).filter(value -> value > 0).count();
+    }
+
+    /// The number of pairs in which the metric decreases.
+    long smaller() {
+        return Arrays.stream(beyond(1, 0)).filter(value -> value < 0).count();
+    }
+
+    @Override
+    public double chance() {
+        return SignFlipTest.chance(beyond(1, 0));
+    }
+
+    /// Returns `after - (times * before + more)` for each pair.
+    double[] beyond(double times, double more) {
+        return IntStream.range(0, before.length)
+                .mapToDouble(i -> after[i] - times * before[i] - more)
+                .toArray();
+    }
+
+    /// The 95% confidence interval of the mean change; empty for one pair, or if no pair differs.
+    /// Pass/fail outcomes use the Clopper-Pearson interval (1934) over the discordant pairs; other
+    /// metrics use Student's t interval (1908).
+    @Override
+    public Optional<Confidence> interval() {
+        if (pairs() < 2 || isNone()) {
+            return Optional.empty();
+        }
+        var differences = beyond(1, 0);
+        boolean isOfSigns =
+                figure.equals(ComparedMetric.FAILING)
+                        && Arrays.stream(differences).allMatch(value -> value == Math.rint(value));
+        return Optional.of(isOfSigns ? ofSigns() : Confidence.ofMean(differences));
+    }
+
+    private Confidence ofSigns() {
+        long all = larger() + smaller();
+        double low =
+                larger() == 0
+                        ? 0
+                        : new BetaDistribution(null, larger(), smaller() + 1.0)
+                                .inverseCumulativeProbability(MISSED / 2);
+        double high =
+                smaller() == 0
+                        ? 1
+                        : new BetaDistribution(null, larger() + 1.0, smaller())
+                                .inverseCumulativeProbability(1 - MISSED / 2);
+        double share = (double) all / pairs();
+        return new Confidence((2 * low - 1) * share, (2 * high - 1) * share);
+    }
+}

@@ -1,0 +1,241 @@
+package io.faultline.scenario.estimate;
+
+import io.faultline.report.WholeFile;
+import io.faultline.report.json.JsonObject;
+import io.faultline.report.text.ShellWords;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.ScenarioWriter;
+import io.faultline.scenario.campaign.DamagedResults;
+import io.faultline.scenario.campaign.DirectoryLock;
+import io.faultline.scenario.campaign.Fields;
+import io.faultline.scenario.campaign.PlanNormalizer;
+import io.faultline.scenario.campaign.VersionStamp;
+import io.faultline.scenario.estimate.RareEventEstimate.Step;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The append-only log from which an interrupted rare-event [RareEventEstimate] resumes. Each line
+/// holds the result of one ascent, which is one independent repetition of multilevel splitting. An
+/// ascent depends only on its seed, so the order of completion does not matter.
+///
+/// The first line holds the estimate's settings, and a last line marks completion. Thread-safe.
+public final class SplittingLog implements AutoCloseable {
+
+    private static final String NAME = "ascents.ndjson";
+    private static final String END = "{\"complete\":true}";
+    private static final long SECOND = 1_000_000_000;
+
+    private final DirectoryLock folder;
+    private final Path file;
+    private final FileChannel channel;
+    private final Map<Long, List<Step>> known = new HashMap<>(); // its order does not matter
+    private long forced = System.nanoTime();
+
+    private SplittingLog(DirectoryLock folder, Path file, FileChannel channel) {
+        this.folder = folder;
+        this.file = file;
+        this.channel = channel;
+    }
+
+    /// Starts a log in a directory, replacing any completed estimate.
+    ///
+    /// @param version the Faultline version
+    /// @throws IllegalArgumentException if the directory has an unfinished estimate
+    /// @throws FolderLock.InUse if another command is using the directory
+    public static SplittingLog begin(
+            Path folder, Scenario scenario, RareEvent peril, int runs, String version)
+            throws IOException {
+        return alone(
+                folder,
+                file -> {
+                    refuseUnfinished(file);
+                    return new VersionStamp(List.of(version)).into(plan(scenario, peril, runs))
+                            + "\n";
+                });
+    }
+
+    /// Reopens the log of an interrupted estimate.
+    ///
+    /// @param version the Faultline version
+    /// @throws IllegalArgumentException if there is no estimate, or its settings differ
+    /// @throws FolderLock.InUse if another command is using the directory
+    public static SplittingLog resume(
+            Path folder, Scenario scenario, RareEvent peril, int runs, String version)
+            throws IOException {
+        madeBy(folder);
+        var ours = new VersionStamp(List.of(version));
+        return alone(folder, file -> unfinished(file, plan(scenario, peril, runs), ours));
+    }
+
+    /// The versions of Faultline that produced the estimate in a directory.
+    ///
+    /// @throws IllegalArgumentException if there is no estimate
+    public static VersionStamp madeBy(Path folder) throws IOException {
+        var file = folder.resolve(NAME);
+        if (!Files.exists(file)) {
+            throw new IllegalArgumentException("no estimate found in " + folder);
+        }
+        try (var lines = Files.lines(file)) {
+            return VersionStamp.in(lines.findFirst().orElse(""));
+        }
+    }
+
+    /// Computes the initial content of the log, which replaces the existing file.
+    @FunctionalInterface
+    private interface Beginning {
+        String of(Path file) throws IOException;
+    }
+
+    /// Locks the directory, and only then reads, rewrites and opens the log.
+    private static SplittingLog alone(Path folder, Beginning beginning) throws IOException {
+        var lock = DirectoryLock.of(folder);
+        try {
+            var file = folder.resolve(NAME);
+            var text = beginning.of(file);
+            var known = known(file, text);
+            WholeFile.write(file, text);
+            var ascents =
+                    new SplittingLog(lock, file, FileChannel.open(file, StandardOpenOption.APPEND));
+            ascents.known.putAll(known);
+            return ascents;
+        } catch (IOException | RuntimeException e) {
+            lock.close();
+            throw e;
+        }
+    }
+
+    private static void refuseUnfinished(Path file) throws IOException {
+        if (!Files.exists(file)) {
+            return;
+        }
+        var lines = Files.readAllLines(file);
+        if (lines.size() > 1 && !lines.getLast().equals(END)) {
+            var folder = file.getParent();
+            throw new IllegalArgumentException(
+                    ("%s contains an unfinished estimate; continue with --resume %s, or choose"
+                                    + " another directory with --out")
+                            .formatted(folder, ShellWords.quoted(folder.toString())));
+        }
+    }
+
+    /// The content of the log without its completion marker or a torn last line.
+    private static String unfinished(Path file, String plan, VersionStamp version)
+            throws IOException {
+        var text = Files.readString(file);
+        var whole = text.substring(0, text.lastIndexOf('\n') + 1).lines().toList();
+        if (whole.isEmpty() || !isSame(whole.getFirst(), plan)) {
+            throw new IllegalArgumentException(
+                    "the estimate in %s has different settings: the scenario, --set, --event, --runs and --plain must be the same; only --repeat may change"
+                            .formatted(file.getParent()));
+        }
+        var all = VersionStamp.in(whole.getFirst()).and(version);
+        return Stream.concat(Stream.of(all.into(plan)), whole.stream().skip(1))
+                .filter(line -> !line.equals(END))
+                .map(line -> line + "\n")
+                .collect(Collectors.joining());
+    }
+
+    /// Whether the settings are the same, ignoring the version that wrote them.
+    private static boolean isSame(String there, String plan) {
+        try {
+            return PlanNormalizer.ofSweep(VersionStamp.without(there))
+                    .equals(PlanNormalizer.ofSweep(plan));
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    private static Map<Long, List<Step>> known(Path file, String text) {
+        var known = new HashMap<Long, List<Step>>();
+        text.lines()
+                .skip(1)
+                .forEach(line -> {
+                    try {
+                        var ascent = Fields.read(line);
+                        known.put(ascent.number("seed"), steps(ascent));
+                    } catch (IllegalArgumentException e) {
+                        throw new DamagedResults(file, e.getMessage());
+                    }
+                });
+        return known;
+    }
+
+    /// @param runs the number of runs per level; 0 for plain Monte Carlo
+    private static String plan(Scenario scenario, RareEvent peril, int runs) {
+        return new JsonObject()
+                .with("schemaVersion", 1)
+                .with("event", peril.name())
+                .with("runs", runs)
+                .with("scenario", ScenarioWriter.write(scenario))
+                .line();
+    }
+
+    private static List<Step> steps(Fields ascent) {
+        return ascent.list("steps").stream()
+                .map(Fields.class::cast)
+                .map(step -> new Step((int) step.number("runs"), (int) step.number("reached")))
+                .toList();
+    }
+
+    /// The logged result of the ascent with a seed.
+    synchronized Optional<List<Step>> of(long seed) {
+        return Optional.ofNullable(known.get(seed));
+    }
+
+    /// All logged ascents, in seed order.
+    synchronized List<List<Step>> all() {
+        return known.entrySet().stream()
+                .sorted(Map.Entry.comparingByKey())
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    /// Logs a finished ascent.
+    synchronized void add(long seed, List<Step> steps) {
+        known.put(seed, steps);
+        write(new JsonObject().with("seed", seed).with("steps", steps).line());
+    }
+
+    /// Marks the estimate as complete.
+    public void complete() {
+        write(END);
+    }
+
+    private synchronized void write(String line) {
+        try {
+            var bytes = ByteBuffer.wrap((line + "\n").getBytes(StandardCharsets.UTF_8));
+            while (bytes.hasRemaining()) {
+                channel.write(bytes);
+            }
+            if (System.nanoTime() - forced >= SECOND) {
+                channel.force(false);
+                forced = System.nanoTime();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(WholeFile.unwritten(file, e));
+        }
+    }
+
+    @Override
+    public synchronized void close() throws IOException {
+        try (folder;
+                channel) {
+            channel.force(false);
+        } catch (IOException e) {
+            throw WholeFile.unwritten(file, e);
+        }
+    }
+}

@@ -1,0 +1,174 @@
+package io.faultline.scenario.explain;
+
+import io.faultline.kernel.Observation;
+import io.faultline.kernel.Trace;
+import io.faultline.model.cluster.PartitionId;
+import io.faultline.model.fault.ImpactCategory;
+import io.faultline.model.observation.Observed.ActionTaken;
+import io.faultline.model.observation.Observed.DownCause;
+import io.faultline.model.observation.Observed.DropCause;
+import io.faultline.model.observation.Observed.FaultHealed;
+import io.faultline.model.observation.Observed.FaultInjected;
+import io.faultline.model.observation.Observed.FaultTookEffect;
+import io.faultline.model.observation.Observed.HandlersParted;
+import io.faultline.model.observation.Observed.MessageDropped;
+import io.faultline.model.observation.Observed.PartitionDown;
+import io.faultline.model.observation.Observed.PartitionUp;
+import io.faultline.model.observation.Observed.PhaseEntered;
+import io.faultline.report.course.Course;
+import io.faultline.report.course.InjectionId;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// An index of the fault injections in a trace, for failure explanations: when each began and
+/// ended, which shards it targeted, and its [ImpactCategory], such as message loss or a crash. The
+/// impact is declared by the fault's kind, or else inferred from the trace.
+final class FaultOccurrences {
+
+    private final List<Blow> all = new ArrayList<>();
+
+    /// One injection of a fault.
+    static final class Blow {
+        private final FaultInjected fault;
+        private final Trace.Entry begin;
+        private final Optional<Set<ImpactCategory>> said;
+        private final Set<ImpactCategory> seen = EnumSet.noneOf(ImpactCategory.class);
+        private final Set<PartitionId> cutOff = new HashSet<>(); // looked up, never iterated
+        private int effect = Integer.MAX_VALUE;
+        private Optional<Trace.Entry> end = Optional.empty();
+
+        private Blow(FaultInjected fault, Trace.Entry begin) {
+            this.fault = fault;
+            this.begin = begin;
+            this.said = ImpactCategory.of(fault);
+        }
+
+        /// The entry in which the fault was injected.
+        Trace.Entry begin() {
+            return begin;
+        }
+
+        /// The entry in which the fault ended, if it did.
+        Optional<Trace.Entry> end() {
+            return end;
+        }
+
+        /// Whether the fault has an impact, as declared by its kind or else as observed.
+        boolean does(ImpactCategory impact) {
+            return said.orElse(seen).contains(impact);
+        }
+
+        /// Whether the fault has the impact, or nothing is known about its impact.
+        boolean mayDo(ImpactCategory impact) {
+            return does(impact) || said.isEmpty() && seen.isEmpty();
+        }
+
+        /// Whether the fault took effect before entry `until`, and lasted beyond entry `since`.
+        boolean isOnBetween(int since, int until) {
+            return effect < until && end.map(entry -> entry.index() > since).orElse(true);
+        }
+
+        /// Whether the fault targets any of the shards. A fault without targets may affect all.
+        boolean concerns(Collection<PartitionId> partitions) {
+            return fault.targets().isEmpty() || !Collections.disjoint(fault.targets(), partitions);
+        }
+
+        /// Ends the fault when the last shard that it cut off is back, even without a heal event.
+        private void isBack(PartitionId partition, Trace.Entry entry) {
+            if (cutOff.remove(partition) && cutOff.isEmpty() && end.isEmpty()) {
+                end = Optional.of(entry);
+            }
+        }
+    }
+
+    private FaultOccurrences() {}
+
+    /// Builds the index from a trace that records messages.
+    static FaultOccurrences in(Trace trace) {
+        var strikes = new FaultOccurrences();
+        var open = new HashMap<InjectionId, Blow>(); // looked up, never iterated
+        var course = new Course(trace);
+        course.on(FaultInjected.class)
+                .then((at, it) -> {
+                    var blow = new Blow(it, at);
+                    strikes.all.addFirst(blow);
+                    open.put(InjectionId.of(it), blow);
+                });
+        course.on(FaultTookEffect.class)
+                .then((at, it) -> open.get(InjectionId.of(it)).effect = at.index());
+        course.on(FaultHealed.class)
+                .then((at, it) -> open.get(InjectionId.of(it)).end = Optional.of(at));
+        course.on(MessageDropped.class)
+                .then((at, it) -> {
+                    if (it.cause() != DropCause.RECEIVER_DOWN) {
+                        loser(trace, at, open)
+                                .ifPresent(blow -> blow.seen.add(ImpactCategory.LOSS));
+                    }
+                });
+        course.on(HandlersParted.class)
+                .then((at, _) ->
+                        culprit(trace, at, open)
+                                .ifPresent(blow -> blow.seen.add(ImpactCategory.LOSS)));
+        course.on(PartitionDown.class)
+                .then((at, it) ->
+                        culprit(trace, at, open)
+                                .ifPresent(blow -> {
+                                    boolean isCut = it.cause() == DownCause.CUT_OFF;
+                                    blow.seen.add(
+                                            isCut ? ImpactCategory.LOSS : ImpactCategory.CRASH);
+                                    if (isCut) {
+                                        blow.end = Optional.empty();
+                                        blow.cutOff.add(it.partition());
+                                    }
+                                }));
+        course.on(PartitionUp.class)
+                .then((at, it) -> strikes.all.forEach(blow -> blow.isBack(it.partition(), at)));
+        course.read();
+        return strikes;
+    }
+
+    /// The fault that took effect, or began, in the very event that lost a message.
+    private static Optional<Blow> loser(
+            Trace trace, Trace.Entry lost, Map<InjectionId, Blow> strikes) {
+        return lost.cause() == Trace.NO_CAUSE || !trace.get(lost.cause()).time().equals(lost.time())
+                ? Optional.empty()
+                : strike(trace.get(lost.cause()).what(), strikes);
+    }
+
+    /// The fault that took a shard down or separated handlers; empty if a recovery or an operator
+    /// action did.
+    private static Optional<Blow> culprit(
+            Trace trace, Trace.Entry entry, Map<InjectionId, Blow> strikes) {
+        for (var at = entry; at.cause() != Trace.NO_CAUSE; ) {
+            at = trace.get(at.cause());
+            var strike = strike(at.what(), strikes);
+            if (strike.isPresent()
+                    || at.what() instanceof PhaseEntered
+                    || at.what() instanceof ActionTaken) {
+                return strike;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<Blow> strike(Observation what, Map<InjectionId, Blow> strikes) {
+        return switch (what) {
+            case FaultInjected fault -> Optional.of(strikes.get(InjectionId.of(fault)));
+            case FaultTookEffect fault -> Optional.of(strikes.get(InjectionId.of(fault)));
+            default -> Optional.empty();
+        };
+    }
+
+    List<Blow> latestFirst() {
+        return Collections.unmodifiableList(all);
+    }
+}

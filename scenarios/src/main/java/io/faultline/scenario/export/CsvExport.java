@@ -1,0 +1,72 @@
+package io.faultline.scenario.export;
+
+import de.siegmar.fastcsv.writer.CsvWriter;
+import de.siegmar.fastcsv.writer.LineDelimiter;
+
+import io.faultline.model.Kind;
+import io.faultline.scenario.format.CsvFormulaEscaping;
+import io.faultline.scenario.store.StoredRuns;
+import io.faultline.scenario.store.StoredRuns.Row;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalDouble;
+
+/// Exports stored results as CSV, with one row per run and the columns of a sweep's `runs.csv`.
+/// Text that a spreadsheet would evaluate as a formula is prefixed with an apostrophe.
+final class CsvExport {
+
+    private CsvExport() {}
+
+    /// Writes a line for each run.
+    ///
+    /// @param results the directory of a run, a search or a sweep, or a file in it
+    static void write(Path results, OutputStream out) throws IOException {
+        var runs = StoredRuns.read(results);
+        var csv = CsvWriter.builder().lineDelimiter(LineDelimiter.LF).build(out);
+        var head = new ArrayList<>(List.of("cell"));
+        runs.cells().stream()
+                .findFirst()
+                .ifPresent(cell -> head.addAll(cell.values().sequencedKeySet()));
+        head.addAll(List.of("seed", "answer", "exit_code", "signature", "fingerprint"));
+        head.addAll(runs.names());
+        line(csv, head);
+        for (var cell : runs.cells()) {
+            for (var row : cell.rows()) {
+                var line = new ArrayList<>(List.of(Integer.toString(cell.number())));
+                line.addAll(cell.plainValues());
+                line.addAll(cells(row));
+                runs.names().forEach(name -> line.add(number(runs.number(row, name))));
+                line(csv, line);
+            }
+        }
+        csv.flush();
+    }
+
+    private static List<String> cells(Row row) {
+        return List.of(
+                Long.toString(row.seed()),
+                Kind.name(row.answer()),
+                Integer.toString(row.exitCode()),
+                row.signature(),
+                row.fingerprint());
+    }
+
+    private static void line(CsvWriter csv, List<String> fields) {
+        csv.writeRecord(fields.stream().map(CsvFormulaEscaping::guarded).toList());
+    }
+
+    /// Whole numbers without a point, others with all of their digits.
+    private static String number(OptionalDouble number) {
+        if (number.isEmpty()) {
+            return "";
+        }
+        double value = number.getAsDouble();
+        return value == Math.rint(value) && Math.abs(value) < 1L << 53
+                ? Long.toString((long) value)
+                : Double.toString(value);
+    }
+}

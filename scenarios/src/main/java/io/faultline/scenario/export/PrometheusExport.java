@@ -1,0 +1,283 @@
+package io.faultline.scenario.export;
+
+import io.faultline.model.Kind;
+import io.faultline.report.metric.Metric;
+import io.faultline.report.metric.Part;
+import io.faultline.scenario.ScenarioException;
+import io.faultline.scenario.campaign.DamagedResults;
+import io.faultline.scenario.campaign.Fields;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
+import java.math.BigDecimal;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.stream.Collectors;
+
+/// Exports the metrics of a stored run, search or sweep in the Prometheus text exposition format
+/// (version 0.0.4) or in OpenMetrics 1.0. Latencies become summaries in seconds.
+final class PrometheusExport {
+
+    private static final String PREFIX = "fault_tolerance_";
+    private static final int NANO_DIGITS = 9;
+
+    /// Conventional names for some of the metrics.
+    private static final Map<String, String> KNOWN =
+            Map.of(
+                    "successes", "recoveries",
+                    "recovery.latency", "recovery_duration",
+                    "failures", "failures_detected");
+
+    private static final SequencedMap<String, String> QUANTILES = new LinkedHashMap<>();
+
+    static {
+        QUANTILES.put("min", "0.0");
+        QUANTILES.put("p50", "0.5");
+        QUANTILES.put("p90", "0.9");
+        QUANTILES.put("p99", "0.99");
+        QUANTILES.put("p999", "0.999");
+        QUANTILES.put("max", "1.0");
+    }
+
+    private final boolean isOpenMetrics;
+    private final SequencedMap<String, Family> families = new LinkedHashMap<>();
+
+    /// A metric family.
+    ///
+    /// @param metric Faultline's name for the metric
+    /// @param type the `TYPE` line's value
+    /// @param help the `HELP` line's text
+    private record Family(String metric, Type type, String help, List<Sample> samples) {}
+
+    /// @param suffix the suffix of the family name, such as `_sum`
+    private record Sample(String suffix, SequencedMap<String, String> labels, String value) {}
+
+    private enum Type {
+        SUMMARY,
+        COUNTER,
+        GAUGE
+    }
+
+    private PrometheusExport(boolean isOpenMetrics) {
+        this.isOpenMetrics = isOpenMetrics;
+    }
+
+    /// Writes the metrics of a result.
+    ///
+    /// @param results the directory of a run, a search or a sweep, or its JSON result file
+    static void write(Path results, boolean isOpenMetrics, OutputStream out) throws IOException {
+        var file = file(results);
+        var exposition = new PrometheusExport(isOpenMetrics);
+        try {
+            exposition.read(Fields.read(Files.readString(file)));
+        } catch (IllegalArgumentException | ClassCastException | CharacterCodingException e) {
+            throw new DamagedResults(file, "it contains no results");
+        }
+        var writer = new OutputStreamWriter(out, StandardCharsets.UTF_8);
+        exposition.print(writer);
+        writer.flush();
+    }
+
+    private static Path file(Path results) {
+        if (Files.isRegularFile(results)) {
+            return results;
+        }
+        return List.of("result.json", "summary.json", "sweep.json").stream()
+                .map(results::resolve)
+                .filter(Files::exists)
+                .findFirst()
+                .orElseThrow(() ->
+                        ScenarioException.missing(
+                                results.toString(),
+                                Files.exists(results.resolve("runs.ndjson"))
+                                        ? "this search or sweep did not finish; continue it with"
+                                                + " --resume"
+                                        : "no results found"));
+    }
+
+    private void read(Fields results) {
+        var labels = new LinkedHashMap<String, String>();
+        labels.put("scenario", results.text("scenario"));
+        if (results.values().containsKey("cells")) {
+            results.list("cells").stream()
+                    .map(Fields.class::cast)
+                    .filter(cell -> !cell.values().containsKey("skipped"))
+                    .forEach(cell -> readCell(cell, labels));
+        } else if (results.values().containsKey("groups")) {
+            var runs = results.fields("runs");
+            runs(labels, runs.number("clean"), runs.number("failed"), runs.number("inconclusive"));
+            measurements(results.fields("metrics"), labels);
+        } else {
+            labels.put("seed", Long.toString(results.number("seed")));
+            long code = results.number("exitCode");
+            runs(labels, code == 0 ? 1 : 0, code != 0 && code != 2 ? 1 : 0, code == 2 ? 1 : 0);
+            measurements(results.fields("metrics"), labels);
+        }
+    }
+
+    private void readCell(Fields cell, SequencedMap<String, String> common) {
+        var labels = new LinkedHashMap<>(common);
+        labels.put("cell", Long.toString(cell.number("cell")));
+        cell.fields("values")
+                .values()
+                .forEach((path, value) -> {
+                    var name = "set_" + identifier(path);
+                    while (labels.containsKey(name)) {
+                        name += "_";
+                    }
+                    labels.put(name, value.toString());
+                });
+        var answers = cell.fields("answers");
+        runs(
+                labels,
+                answers.number("held"),
+                answers.number("violated"),
+                answers.number("inconclusive"));
+        measurements(cell.fields("pooled"), labels);
+    }
+
+    private void runs(SequencedMap<String, String> labels, long clean, long failed, long open) {
+        var family = family("runs", Type.GAUGE, "runs, by outcome", "runs");
+        add(family, "", labels, "ended", "clean", Long.toString(clean));
+        add(family, "", labels, "ended", "failed", Long.toString(failed));
+        add(family, "", labels, "ended", "inconclusive", Long.toString(open));
+    }
+
+    private static void add(
+            Family family,
+            String suffix,
+            SequencedMap<String, String> labels,
+            String label,
+            String value,
+            String number) {
+        var all = new LinkedHashMap<>(labels);
+        all.put(label, value);
+        family.samples().add(new Sample(suffix, all, number));
+    }
+
+    private void measurements(Fields metrics, SequencedMap<String, String> common) {
+        metrics.values()
+                .forEach((name, found) -> {
+                    var labels = new LinkedHashMap<>(common);
+                    labels.putAll(tags(name));
+                    measurement(name.replaceFirst("\\{.*", ""), (Fields) found, labels);
+                });
+    }
+
+    /// The tags of a part of a metric, such as `recovery.latency{phase:rebalancing}`.
+    private static Map<String, String> tags(String name) {
+        if (!name.contains("{")) {
+            return Map.of();
+        }
+        try {
+            return Part.parse(name).tags().entrySet().stream()
+                    .collect(
+                            Collectors.toMap(
+                                    tag -> tag.getKey().label(),
+                                    Map.Entry::getValue,
+                                    (one, _) -> one,
+                                    LinkedHashMap::new));
+        } catch (IllegalArgumentException e) {
+            // The tag filter of a custom metric.
+            return Map.of("part", name.substring(name.indexOf('{') + 1, name.length() - 1));
+        }
+    }
+
+    private void measurement(String metric, Fields found, SequencedMap<String, String> labels) {
+        var known = Metric.all().stream().filter(it -> it.key().equals(metric)).findFirst();
+        var help = known.map(Metric::description).orElse("a custom metric");
+        var name = KNOWN.getOrDefault(metric, identifier(metric));
+        if (!found.values().containsKey("n")) {
+            boolean counts = known.filter(it -> it.family() == Metric.Family.COUNT).isPresent();
+            boolean isOfNothing = Long.valueOf(0).equals(found.values().get("of"));
+            if (!isOfNothing) {
+                family(name, counts ? Type.COUNTER : Type.GAUGE, help, metric)
+                        .samples()
+                        .add(
+                                new Sample(
+                                        counts ? "_total" : "",
+                                        labels,
+                                        found.values().get("value").toString()));
+            }
+            return;
+        }
+        var family = family(name + "_seconds", Type.SUMMARY, help, metric);
+        long count = found.number("n");
+        if (count > 0) {
+            QUANTILES.forEach((statistic, quantile) ->
+                    add(
+                            family,
+                            "",
+                            labels,
+                            "quantile",
+                            quantile,
+                            seconds(BigDecimal.valueOf(found.number(statistic)))));
+        }
+        var sum =
+                count == 0
+                        ? BigDecimal.ZERO
+                        : BigDecimal.valueOf(found.number("mean"))
+                                .multiply(BigDecimal.valueOf(count));
+        family.samples().add(new Sample("_sum", labels, seconds(sum)));
+        family.samples().add(new Sample("_count", labels, Long.toString(count)));
+    }
+
+    private static String seconds(BigDecimal nanos) {
+        var seconds = nanos.movePointLeft(NANO_DIGITS);
+        return seconds.signum() == 0 ? "0" : seconds.stripTrailingZeros().toPlainString();
+    }
+
+    /// Appends underscores if the sanitized names of custom metrics collide.
+    private Family family(String name, Type type, String help, String metric) {
+        var unique = PREFIX + name;
+        while (families.containsKey(unique) && !families.get(unique).metric().equals(metric)) {
+            unique += "_";
+        }
+        return families.computeIfAbsent(
+                unique, _ -> new Family(metric, type, help, new ArrayList<>()));
+    }
+
+    private static String identifier(String text) {
+        return text.replaceAll("[^a-zA-Z0-9]", "_");
+    }
+
+    private void print(Writer out) throws IOException {
+        for (var entry : families.entrySet()) {
+            var family = entry.getValue();
+            var name = entry.getKey();
+            // Only the older format has the suffix of counters in the name of the family.
+            var title = family.type() == Type.COUNTER && !isOpenMetrics ? name + "_total" : name;
+            out.write("# HELP " + title + " " + escaped(family.help(), isOpenMetrics) + "\n");
+            out.write("# TYPE " + title + " " + Kind.name(family.type()) + "\n");
+            if (isOpenMetrics && family.type() == Type.SUMMARY) {
+                out.write("# UNIT " + title + " seconds\n");
+            }
+            for (var sample : family.samples()) {
+                out.write(name + sample.suffix() + labels(sample) + " " + sample.value() + "\n");
+            }
+        }
+        if (isOpenMetrics) {
+            out.write("# EOF\n");
+        }
+    }
+
+    private static String labels(Sample sample) {
+        return sample.labels().entrySet().stream()
+                .map(label -> label.getKey() + "=\"" + escaped(label.getValue(), true) + "\"")
+                .collect(Collectors.joining(",", "{", "}"));
+    }
+
+    private static String escaped(String text, boolean quotes) {
+        var escaped = text.replace("\\", "\\\\").replace("\n", "\\n");
+        return quotes ? escaped.replace("\"", "\\\"") : escaped;
+    }
+}

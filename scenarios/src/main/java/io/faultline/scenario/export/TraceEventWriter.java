@@ -1,0 +1,168 @@
+package io.faultline.scenario.export;
+
+import io.faultline.report.json.Json;
+
+import tools.jackson.core.JsonGenerator;
+
+import java.io.OutputStream;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// A streaming writer for the JSON Trace Event Format, which Perfetto reads. Each group of tracks
+/// becomes a process, and each track a thread. A track is in one state at a time, so its slices
+/// never overlap. Only the track names and their open slices are kept in memory.
+final class TraceEventWriter implements AutoCloseable {
+
+    private static final int FIRST_THREAD = 1000;
+    private static final int NANO_DIGITS = 3;
+
+    private final JsonGenerator json;
+    private final Map<String, Integer> groups = new LinkedHashMap<>();
+    private final Map<Track, State> tracks = new LinkedHashMap<>();
+
+    /// One row of the timeline.
+    record Track(String group, String name) {}
+
+    /// @param process the id of the track's group
+    /// @param thread the track's id, unique across groups
+    /// @param open the slice in progress, if any
+    private record State(int process, int thread, Optional<Slice> open) {
+        State with(Optional<Slice> other) {
+            return new State(process, thread, other);
+        }
+    }
+
+    /// A slice that has begun.
+    private record Slice(String name, long from, Map<String, Object> details) {}
+
+    TraceEventWriter(OutputStream out) {
+        json = Json.compact(out);
+        json.writeStartObject();
+        json.writeStringProperty("displayTimeUnit", "ms");
+        json.writeArrayPropertyStart("traceEvents");
+    }
+
+    /// Adds a track at this position, even if it stays empty.
+    void declare(Track track) {
+        state(track);
+    }
+
+    /// Ends the track's open slice, and begins a new one.
+    void become(Track track, String slice, long nanos, Map<String, Object> details) {
+        end(track, nanos);
+        tracks.put(track, state(track).with(Optional.of(new Slice(slice, nanos, details))));
+    }
+
+    /// Ends and writes the track's open slice, if there is one.
+    void end(Track track, long nanos) {
+        if (isOpen(track)) {
+            var state = tracks.get(track);
+            var slice = state.open().orElseThrow();
+            begin("X", track, slice.name(), slice.from());
+            json.writeNumberProperty("dur", micros(nanos - slice.from()));
+            details(slice.details());
+            json.writeEndObject();
+            tracks.put(track, state.with(Optional.empty()));
+        }
+    }
+
+    boolean isOpen(Track track) {
+        return tracks.containsKey(track) && tracks.get(track).open().isPresent();
+    }
+
+    /// Marks an instant.
+    void mark(Track track, String name, long nanos, Map<String, Object> details) {
+        begin("i", track, name, nanos);
+        json.writeStringProperty("s", "t");
+        details(details);
+        json.writeEndObject();
+    }
+
+    /// Sets the values of a counter track from a time on.
+    void count(Track track, long nanos, Map<String, Long> values) {
+        begin("C", track, track.name(), nanos);
+        details(new LinkedHashMap<>(values));
+        json.writeEndObject();
+    }
+
+    private void begin(String phase, Track track, String name, long nanos) {
+        var state = state(track);
+        json.writeStartObject();
+        json.writeStringProperty("ph", phase);
+        json.writeStringProperty("name", name);
+        json.writeStringProperty("cat", track.group());
+        json.writeNumberProperty("pid", state.process());
+        json.writeNumberProperty("tid", state.thread());
+        json.writeNumberProperty("ts", micros(nanos));
+    }
+
+    /// The unit of the format is a microsecond.
+    private static BigDecimal micros(long nanos) {
+        return BigDecimal.valueOf(nanos, NANO_DIGITS);
+    }
+
+    private void details(Map<String, Object> details) {
+        if (!details.isEmpty()) {
+            json.writeObjectPropertyStart("args");
+            details.forEach((name, value) -> {
+                if (value instanceof Long number) {
+                    json.writeNumberProperty(name, number);
+                } else {
+                    json.writeStringProperty(name, value.toString());
+                }
+            });
+            json.writeEndObject();
+        }
+    }
+
+    private State state(Track track) {
+        var known = tracks.get(track);
+        if (known != null) {
+            return known;
+        }
+        int process = groups.getOrDefault(track.group(), groups.size() + 1);
+        if (groups.putIfAbsent(track.group(), process) == null) {
+            name("process", process, process, track.group(), process);
+        }
+        int thread = FIRST_THREAD + tracks.size();
+        name("thread", process, thread, track.name(), thread);
+        var state = new State(process, thread, Optional.empty());
+        tracks.put(track, state);
+        return state;
+    }
+
+    private void name(String what, int process, int thread, String name, int position) {
+        for (var property : List.of("name", "sort_index")) {
+            json.writeStartObject();
+            json.writeStringProperty("ph", "M");
+            json.writeStringProperty("name", what + "_" + property);
+            json.writeNumberProperty("pid", process);
+            json.writeNumberProperty("tid", thread);
+            json.writeObjectPropertyStart("args");
+            if (property.equals("name")) {
+                json.writeStringProperty(property, name);
+            } else {
+                json.writeNumberProperty(property, position);
+            }
+            json.writeEndObject();
+            json.writeEndObject();
+        }
+    }
+
+    /// Ends all open slices at the end of the run.
+    void endAll(long nanos) {
+        new ArrayList<>(tracks.keySet()).forEach(track -> end(track, nanos));
+    }
+
+    @Override
+    public void close() {
+        json.writeEndArray();
+        json.writeEndObject();
+        json.writeRaw('\n');
+        json.close();
+    }
+}

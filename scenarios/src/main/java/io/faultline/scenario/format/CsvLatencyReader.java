@@ -1,0 +1,276 @@
+package io.faultline.scenario.format;
+
+import io.faultline.report.text.Quantity;
+import io.faultline.scenario.format.DataFiles.Input;
+import io.faultline.scenario.format.Yaml.Scalar;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/// Reads latency samples from one column of a CSV file, detecting the separator, header and number
+/// format. The unit comes from the value itself, a unit column, the column name or the scenario.
+///
+/// @param unit the unit that the scenario specifies
+/// @param wanted the name of the column; if empty, [SamplesColumn] finds it
+record CsvLatencyReader(
+        DataFiles inputs, Input input, Optional<TimeUnit> unit, Optional<String> wanted) {
+
+    /// The last separator occurs in no file. It reads a single column, whose numbers may have
+    /// decimal commas.
+    private static final char[] SEPARATORS = {',', ';', '\t', '|', '\u0001'};
+
+    /// The number of rows from which the number format is inferred.
+    private static final int TELLING = 10_000;
+
+    /// The number of rows that are searched for the header.
+    private static final int TOP = 50;
+
+    /// The labels of a spreadsheet's summary rows.
+    private static final Pattern TOTAL =
+            Pattern.compile("(?i)(grand |sub)?total:?|sum:?|average:?|avg:?|mean:?|median:?");
+
+    /// The detected layout of the file.
+    ///
+    /// @param header the row of column names; empty if there is none
+    /// @param first the index of the row below the header
+    private record Form(char separator, List<Scalar> header, int first, int columns) {}
+
+    /// A row that is labelled as a total or mean. It is skipped if no ordinary row follows.
+    private record Total(long line, String label, BigDecimal nanos) {}
+
+    /// Returns the count of each latency, in nanoseconds.
+    ///
+    /// @throws IllegalArgumentException if the file has invalid values or none
+    SortedMap<BigDecimal, Long> read() {
+        var form = form();
+        var rows =
+                Csv.rows(input.name(), input.text(), form.separator(), TELLING).stream()
+                        .skip(form.first())
+                        .map(row -> row.stream().map(Scalar::text).toList())
+                        .toList();
+        var names = form.header().stream().map(Scalar::text).toList();
+        int column = new SamplesColumn(names, rows, form.columns(), unit).find(wanted);
+        var below =
+                rows.isEmpty() || column >= rows.getFirst().size()
+                        ? ""
+                        : rows.getFirst().get(column);
+        int first = form.first() + (TimeUnit.named(below).isPresent() ? 1 : 0);
+        var counted =
+                TimeUnit.named(below)
+                        .or(() -> TimeUnit.in(names.isEmpty() ? "" : names.get(column)));
+        var telling =
+                rows.stream()
+                        .filter(row -> column < row.size())
+                        .map(row -> TimeParser.number(row.get(column)))
+                        .flatMap(Optional::stream)
+                        .toList();
+        var decimals = DecimalSeparator.of(telling, form.columns() == 1 ? ',' : form.separator());
+        if (unit.isPresent()
+                && counted.filter(unit.get()::equals).isEmpty()
+                && counted.isPresent()) {
+            throw new IllegalArgumentException(
+                    "the column '%s' is in %s, but the scenario says %s; remove one of them"
+                            .formatted(
+                                    names.get(column),
+                                    counted.get().symbol(),
+                                    unit.get().symbol()));
+        }
+        var said = unit.or(() -> counted);
+        int units = unitsBeside(column, rows, form.columns());
+        var counts = new TreeMap<BigDecimal, Long>();
+        var totals = new ArrayList<Total>();
+        var wrong = new ArrayList<String>();
+        int[] row = {0};
+        Csv.forEach(
+                input.text(),
+                form.separator(),
+                (line, cells) -> {
+                    if (row[0]++ < first || column >= cells.size()) {
+                        return;
+                    }
+                    var text = cells.get(column);
+                    if (Tables.isMissing(text)
+                            || names.size() > column && text.equals(names.get(column))) {
+                        return;
+                    }
+                    var label =
+                            cells.stream()
+                                    .filter(cell -> TOTAL.matcher(cell).matches())
+                                    .findFirst();
+                    try {
+                        if (width(cells) > form.columns()) {
+                            throw new IllegalArgumentException(
+                                    "this line has %s values, but others have %s; put a value with a"
+                                                    .formatted(width(cells), form.columns())
+                                            + " comma in quotes");
+                        }
+                        var own =
+                                units < 0 || units >= cells.size()
+                                        ? Optional.<TimeUnit>empty()
+                                        : TimeUnit.named(cells.get(units));
+                        var nanos = nanos(text, decimals, own.or(() -> said));
+                        if (label.isPresent()) {
+                            totals.add(new Total(line, label.get(), nanos));
+                        } else {
+                            totals.forEach(total -> counts.merge(total.nanos(), 1L, Long::sum));
+                            totals.clear();
+                            counts.merge(nanos, 1L, Long::sum);
+                        }
+                    } catch (IllegalArgumentException e) {
+                        wrong.add(wrong.isEmpty() ? "line " + line + ": " + e.getMessage() : "");
+                    }
+                });
+        for (var total : totals) {
+            inputs.remarks()
+                    .accept(
+                            "%s: skipped line %s, a summary row labelled '%s'"
+                                    .formatted(input.name(), total.line(), total.label()));
+        }
+        if (!wrong.isEmpty()) {
+            throw new IllegalArgumentException(
+                    wrong.getFirst()
+                            + (wrong.size() == 1
+                                    ? ""
+                                    : " (and likewise for %s)"
+                                            .formatted(
+                                                    Quantity.count(
+                                                            wrong.size() - 1, "more value"))));
+        }
+        if (counts.isEmpty()) {
+            throw new IllegalArgumentException("has no values");
+        }
+        return counts;
+    }
+
+    /// The position of a column that has the unit of each value; -1 if there is none.
+    private static int unitsBeside(int column, List<List<String>> rows, int columns) {
+        return IntStream.range(0, columns)
+                .filter(i -> i != column && !rows.isEmpty())
+                .filter(i ->
+                        rows.stream()
+                                .allMatch(row ->
+                                        i < row.size() && TimeUnit.named(row.get(i)).isPresent()))
+                .findFirst()
+                .orElse(-1);
+    }
+
+    private static BigDecimal nanos(
+            String text, DecimalSeparator decimals, Optional<TimeUnit> said) {
+        boolean isNumber = DecimalSeparator.NUMBER.matcher(text).matches();
+        if (isNumber && said.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "'%s' has no unit; name the column latency_ms, or write empirical(FILE,ms)"
+                            .formatted(text));
+        }
+        return new TimeParser(decimals, said.orElse(TimeUnit.S)).length(text);
+    }
+
+    /// Chooses the separator that gives the most columns with no row wider than the header.
+    private Form form() {
+        Form best = null;
+        boolean hasValues = false;
+        for (char separator : SEPARATORS) {
+            List<List<Scalar>> top;
+            try {
+                top = Csv.rows(input.name(), input.text(), separator, TOP);
+            } catch (IllegalArgumentException e) {
+                continue; // Not valid CSV with this separator.
+            }
+            int value = 0;
+            while (value < top.size()
+                    && top.get(value).stream().noneMatch(CsvLatencyReader::isValue)) {
+                value++;
+            }
+            if (value == top.size()) {
+                continue;
+            }
+            hasValues = true;
+            int header = header(top, value);
+            var above = header < 0 ? List.<Scalar>of() : top.get(header);
+            int widest =
+                    top.stream()
+                            .skip(header + 1)
+                            .mapToInt(CsvLatencyReader::columns)
+                            .max()
+                            .orElse(0);
+            int columns = above.isEmpty() ? widest : columns(above);
+            boolean isEven = widest <= columns;
+            boolean isWhole =
+                    columns > 1
+                            || above.isEmpty()
+                            || !above.getFirst().text().matches(".*[,;\t|].*");
+            if (isEven && isWhole && (best == null || columns > best.columns())) {
+                best = new Form(separator, above, header + 1, columns);
+            }
+        }
+        if (best == null) {
+            throw new IllegalArgumentException(
+                    hasValues
+                            ? "has rows with different numbers of values; put a value with a comma"
+                                    + " in quotes"
+                            : "has no row with a time, such as 12.5ms, below the column header");
+        }
+        return best;
+    }
+
+    /// The index of the header row; -1 if there is none. A row without values may follow it.
+    ///
+    /// @param value the index of the first row with a value
+    private int header(List<List<Scalar>> top, int value) {
+        for (int i = 0; i < value && wanted.isPresent(); i++) {
+            if (SamplesColumn.position(top.get(i).stream().map(Scalar::text).toList(), wanted.get())
+                    >= 0) {
+                return i;
+            }
+        }
+        int width = columns(top.get(value));
+        for (int i = value - 1; i >= 0; i--) {
+            var row = top.get(i);
+            if (columns(row) >= width
+                    && row.stream().skip(1).limit(width - 1L).allMatch(CsvLatencyReader::isName)
+                    && (isName(row.getFirst()) || width > 1 && row.getFirst().text().isEmpty())) {
+                return i;
+            }
+        }
+        for (int i = value - 1; i >= 0; i--) {
+            if (top.get(i).stream()
+                    .anyMatch(cell -> isName(cell) && TimeUnit.in(cell.text()).isPresent())) {
+                return i;
+            }
+        }
+        return value == 0 ? -1 : 0;
+    }
+
+    private static boolean isValue(Scalar cell) {
+        return TimeParser.number(cell.text()).isPresent();
+    }
+
+    /// Whether a cell can be a column name, unlike a missing-value marker. A name with digits must
+    /// have a unit, as in `p99_ms`.
+    private static boolean isName(Scalar cell) {
+        var text = cell.text();
+        return !Tables.isMissing(text)
+                && text.matches(".*\\p{L}.*")
+                && !text.matches("(?i)#.*|[-+]?inf(inity)?|.*\\d\\s*[nuµμm]?s\\b.*")
+                && (!text.matches(".*\\p{Nd}.*") || TimeUnit.in(text).isPresent());
+    }
+
+    private static int columns(List<Scalar> row) {
+        return width(row.stream().map(Scalar::text).toList());
+    }
+
+    /// How many cells a row has, without empty ones at its end.
+    private static int width(List<String> row) {
+        int width = row.size();
+        while (width > 1 && row.get(width - 1).isEmpty()) {
+            width--;
+        }
+        return width;
+    }
+}

@@ -1,0 +1,119 @@
+package io.faultline.scenario.format;
+
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/// Loads the data files that a scenario refers to, such as latency measurements and failure logs.
+/// It resolves their paths, decodes them, and reports an unreadable file as a scenario problem.
+///
+/// @param folder the base directory; empty if the scenario was not read from a file
+/// @param problems collects errors
+/// @param remarks receives notes for the user on how a file was interpreted
+public record DataFiles(Optional<Path> folder, Problems problems, Consumer<String> remarks) {
+
+    /// A scenario that names no files.
+    public static DataFiles none(Problems problems) {
+        return new DataFiles(Optional.empty(), problems, _ -> {});
+    }
+
+    /// A file that was read.
+    ///
+    /// @param name its path
+    /// @param text its decoded content
+    /// @param isLegacy whether its encoding is unknown, so that only ASCII characters are reliable
+    record Input(String name, byte[] bytes, String text, boolean isLegacy) {
+
+        /// Whether a part of the text is known to be decoded correctly.
+        boolean isCertain(String part) {
+            return !isLegacy || part.chars().allMatch(c -> c < 128);
+        }
+    }
+
+    /// The base directory of a path: the working directory for `--set`, or else the scenario's.
+    public Optional<Path> beside(Place named) {
+        return named.file().startsWith("--set ") ? Optional.of(Path.of("")) : folder;
+    }
+
+    /// Returns the text of a file, or reports a problem and returns empty.
+    ///
+    /// @param named where the scenario names the file
+    public Optional<String> text(Place named, String file) {
+        return read(named, file, Optional.empty()).map(Input::text);
+    }
+
+    /// Reads a file, or reports a problem and returns empty.
+    ///
+    /// @param named where the scenario names the file
+    /// @param encoding the name of the file's encoding, if specified
+    Optional<Input> read(Place named, String file, Optional<String> encoding) {
+        var beside = beside(named);
+        if (beside.isEmpty()) {
+            problems.add(
+                    named,
+                    "'%s' cannot be resolved, because this scenario was not read from a file"
+                            .formatted(file));
+            return Optional.empty();
+        }
+        Path path;
+        try {
+            path = beside.get().resolve(file);
+        } catch (InvalidPathException e) {
+            problems.add(named, "'%s' is not a valid file name".formatted(file));
+            return Optional.empty();
+        }
+        try {
+            var bytes = UnicodeText.read(path);
+            if (bytes.isEmpty()) {
+                problems.add(named, path + " is too large; a file must be at most 64 MB");
+                return Optional.empty();
+            }
+            var foreign = BinaryFileTypes.kind(bytes.get());
+            if (foreign.isPresent()) {
+                problems.add(named, path + " is not text; it is " + foreign.get());
+                return Optional.empty();
+            }
+            return Optional.of(decoded(path.toString(), bytes.get(), encoding));
+        } catch (NoSuchFileException e) {
+            problems.add(named, "no such file: " + path);
+        } catch (AccessDeniedException e) {
+            problems.add(named, path + " cannot be read: permission denied");
+        } catch (CharacterCodingException e) {
+            problems.add(named, path + " is not valid " + encoding.orElse("UTF-8"));
+        } catch (IOException e) {
+            problems.add(
+                    named,
+                    Files.isDirectory(path)
+                            ? path + " is a directory"
+                            : path + " cannot be read: " + e.getMessage());
+        } catch (IllegalArgumentException e) {
+            problems.add(
+                    named,
+                    "unknown encoding '%s'; use a name such as UTF-8, UTF-16 or windows-1252"
+                            .formatted(encoding.orElse("")));
+        }
+        return Optional.empty();
+    }
+
+    private static Input decoded(String name, byte[] bytes, Optional<String> encoding)
+            throws CharacterCodingException {
+        if (encoding.isPresent()) {
+            var text = UnicodeText.decode(bytes, Charset.forName(encoding.get()));
+            return new Input(name, bytes, text, false);
+        }
+        try {
+            return new Input(name, bytes, UnicodeText.decode(bytes), false);
+        } catch (CharacterCodingException e) {
+            var text = new String(bytes, StandardCharsets.ISO_8859_1);
+            return new Input(name, bytes, text, true);
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package io.faultline.scenario.format;
+
+import java.time.Month;
+import java.util.Collection;
+import java.util.Locale;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Normalizes the dates in an imported log, such as `6/21/2005 10:54 AM`, `21.06.2005` and `21 Jun
+/// 2005`, to year-first form. Whether the day or the month comes first is inferred from all dates
+/// of the log.
+///
+/// @param order the order that applies to ambiguous dates
+record DateNormalizer(Order order) {
+
+    enum Order {
+        DAY,
+        MONTH,
+        /// All dates are ambiguous, or they contradict each other.
+        UNKNOWN
+    }
+
+    private static final String TIME =
+            "(?:,?\\s+(?<hour>\\d{1,2})(?<minute>:\\d{2}.*?)(?:\\s*(?<half>[AaPp])\\.?[Mm]\\.?)?)?";
+
+    private static final Pattern NUMBERS =
+            Pattern.compile(
+                    "(?<first>\\d{1,2})(?<mark>[-/.])(?<second>\\d{1,2})\\k<mark>(?<year>\\d{4})"
+                            + TIME);
+
+    private static final Pattern DAY_AND_NAME =
+            Pattern.compile(
+                    "(?<day>\\d{1,2})[ -](?<month>[A-Za-z]{3,9})\\.?[ -](?<year>\\d{4})" + TIME);
+
+    private static final Pattern NAME_AND_DAY =
+            Pattern.compile(
+                    "(?<month>[A-Za-z]{3,9})\\.? (?<day>\\d{1,2}),? (?<year>\\d{4})" + TIME);
+
+    private static final int MONTHS = 12;
+    private static final int NOON = 12;
+
+    /// Infers the order from the dates that have a number above 12.
+    static DateNormalizer of(Collection<String> texts) {
+        boolean isDay = texts.stream().anyMatch(text -> isBeyond(text, "first"));
+        boolean isMonth = texts.stream().anyMatch(text -> isBeyond(text, "second"));
+        return new DateNormalizer(
+                isDay == isMonth ? Order.UNKNOWN : isDay ? Order.DAY : Order.MONTH);
+    }
+
+    /// Whether a part of a date cannot be a month.
+    private static boolean isBeyond(String text, String part) {
+        var date = NUMBERS.matcher(text);
+        return date.matches() && Integer.parseInt(date.group(part)) > MONTHS;
+    }
+
+    /// Converts a date to year-first form, as in `2005-06-21 10:54`. Other text is unchanged.
+    ///
+    /// @throws IllegalArgumentException if the date is ambiguous
+    String yearFirst(String text) {
+        var numbers = NUMBERS.matcher(text);
+        if (numbers.matches()) {
+            // Dates with dots have the day first.
+            boolean isDay = order == Order.DAY || numbers.group("mark").equals(".");
+            if (!isDay && order == Order.UNKNOWN) {
+                throw new IllegalArgumentException(
+                        "'%s' is ambiguous: the day or the month may come first; save the column as dates such as 2005-06-21 10:54"
+                                .formatted(text));
+            }
+            return yearFirst(
+                    numbers,
+                    numbers.group(isDay ? "second" : "first"),
+                    numbers.group(isDay ? "first" : "second"));
+        }
+        return Stream.of(DAY_AND_NAME, NAME_AND_DAY)
+                .map(form -> form.matcher(text))
+                .filter(date -> date.matches() && month(date.group("month")) > 0)
+                .findFirst()
+                .map(date -> yearFirst(date, "" + month(date.group("month")), date.group("day")))
+                .orElse(text);
+    }
+
+    private static String yearFirst(MatchResult date, String month, String day) {
+        var written = date.group("year") + "-" + month + "-" + day;
+        if (date.group("hour") == null) {
+            return written;
+        }
+        int hour = Integer.parseInt(date.group("hour"));
+        var half = date.group("half");
+        if (half != null) {
+            hour = hour % NOON + (half.equalsIgnoreCase("p") ? NOON : 0);
+        }
+        return written + " " + hour + date.group("minute");
+    }
+
+    /// The number of a month by its full or abbreviated English name; 0 if there is none.
+    private static int month(String name) {
+        return Stream.of(Month.values())
+                .filter(month -> month.name().startsWith(name.toUpperCase(Locale.ROOT)))
+                .mapToInt(Month::getValue)
+                .findFirst()
+                .orElse(0);
+    }
+}

@@ -1,0 +1,81 @@
+package io.faultline.scenario.format;
+
+import io.faultline.model.Kind;
+import io.faultline.model.fault.NamedRole;
+import io.faultline.model.fault.NodeRole;
+import io.faultline.model.fault.OwnRole;
+import io.faultline.model.fault.Role;
+import io.faultline.model.network.MessageKind;
+import io.faultline.model.network.MessageType;
+import io.faultline.model.network.OwnMessages;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+
+/// The scenario-file syntax of values that are either a built-in constant or user-defined: message
+/// types (`heartbeat` or `own.Vote`) and node roles (`coordinator` or `com.acme.Leader`).
+final class ExtensibleEnumSyntax {
+    private static final String OWN = Own.KEY + ".";
+
+    private ExtensibleEnumSyntax() {}
+
+    static final Syntax<MessageType> MESSAGES =
+            new Syntax<>(
+                    MessageType.class,
+                    "a message kind",
+                    pattern(MessageKind.class, "own\\.\\S+"),
+                    "heartbeat",
+                    ExtensibleEnumSyntax::messages,
+                    type -> type instanceof MessageKind kind ? Kind.name(kind) : type.toString());
+
+    static final Syntax<NodeRole> ROLE =
+            new Syntax<>(
+                    NodeRole.class,
+                    "a role",
+                    pattern(Role.class, "[a-z][a-z0-9-]*|([A-Za-z_][A-Za-z0-9_]*\\.)+[A-Z].*"),
+                    "coordinator",
+                    ExtensibleEnumSyntax::role,
+                    role ->
+                            switch (role) {
+                                case Role known -> Kind.name(known);
+                                case NamedRole(var name) -> name;
+                                case OwnRole own -> Own.text((Record) own);
+                            });
+
+    private static String pattern(Class<?> constants, String own) {
+        return String.join("|", Scalars.constants(constants)) + "|" + own;
+    }
+
+    private static MessageType messages(String text) {
+        if (!text.startsWith(OWN)) {
+            return (MessageKind) Scalars.constant(MessageKind.class, text);
+        }
+        var name = text.substring(OWN.length());
+        if (name.isBlank()) {
+            throw new IllegalArgumentException(
+                    "'" + text + "' must include the message name, as in own.Vote");
+        }
+        return new OwnMessages(name);
+    }
+
+    private static NodeRole role(String text) {
+        return Own.isMeant(text)
+                ? Own.named(OwnRole.class, text)
+                : isKnown(text) ? (Role) Scalars.constant(Role.class, text) : new NamedRole(text);
+    }
+
+    private static boolean isKnown(String role) {
+        return Scalars.constants(Role.class).contains(role.toLowerCase(Locale.ROOT));
+    }
+
+    /// The names of the enum constants that implement a sealed type.
+    static List<String> constants(Class<?> family) {
+        return family.isSealed()
+                ? Arrays.stream(family.getPermittedSubclasses())
+                        .filter(Class::isEnum)
+                        .flatMap(kind -> Scalars.constants(kind).stream())
+                        .toList()
+                : List.of();
+    }
+}

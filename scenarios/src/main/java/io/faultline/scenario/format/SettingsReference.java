@@ -1,0 +1,281 @@
+package io.faultline.scenario.format;
+
+import static io.faultline.scenario.format.Component.argument;
+import static io.faultline.scenario.format.Component.raw;
+
+import io.faultline.kernel.random.Distribution;
+import io.faultline.model.Definition;
+import io.faultline.model.Door;
+import io.faultline.model.Kind;
+import io.faultline.scenario.reference.ReferenceSection;
+
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Generates the reference documentation of scenario settings, by reflection on the types that
+/// [Binder] accepts. Each record gets a section with a table of its settings, and each sealed
+/// family gets a section that lists its kinds.
+public final class SettingsReference {
+
+    private static final List<String> COLUMNS =
+            List.of("Setting", "Type", "Default", "Range", "Meaning");
+
+    /// A description that ends with its default: `…; default: none` or `… (default: none)`.
+    private static final java.util.regex.Pattern DEFAULT =
+            java.util.regex.Pattern.compile(
+                    "(?s)(.*)(?:[;.,] [Dd]efault: (.*)| \\(default: (.*)\\))");
+
+    /// Where a type is described.
+    private record Place(String page, String title, String path) {
+        String link(String from) {
+            return (page.equals(from) ? "" : page + ".md") + "#" + ReferenceSection.anchor(title);
+        }
+    }
+
+    private final SequencedMap<Class<?>, Place> places = new LinkedHashMap<>();
+    private final Map<Class<?>, String> homes;
+
+    /// @param homes for types that occur at several paths, the path at which each is documented
+    public SettingsReference(Map<Class<?>, String> homes) {
+        this.homes = homes;
+    }
+
+    /// Adds a type, and all types within it that are not documented yet.
+    ///
+    /// @param page the documentation page
+    /// @param path the type's path in a file, such as `topology`; empty for the whole file
+    public SettingsReference with(String page, String path, Class<?> type) {
+        place(page, path, type, path.isEmpty() ? page : path);
+        return this;
+    }
+
+    /// The sections of a page.
+    public List<ReferenceSection> of(String page) {
+        return places.entrySet().stream()
+                .filter(entry -> entry.getValue().page().equals(page))
+                .map(entry -> section(entry.getKey(), entry.getValue()))
+                .toList();
+    }
+
+    private void place(String page, String path, Type type, String title) {
+        var raw = raw(type);
+        if (raw == Optional.class || raw == List.class || raw == Map.class) {
+            place(page, path, argument(type), title);
+        } else if (!isDescribedElsewhere(raw) && homes.getOrDefault(raw, path).equals(path)) {
+            if (raw.isAnnotationPresent(Bare.class)) {
+                place(page, path, Component.of(raw).getFirst().type(), title);
+            } else if (raw.isRecord()) {
+                places.put(raw, new Place(page, title, path));
+                Component.of(raw).forEach(part -> placePart(page, path, part));
+            } else {
+                placeFamily(page, path, raw, title, false);
+            }
+        }
+    }
+
+    private boolean isDescribedElsewhere(Class<?> type) {
+        return Scalars.isScalar(type)
+                || type == Pattern.class
+                || type.isAnnotationPresent(Door.class)
+                || places.containsKey(type);
+    }
+
+    private void placePart(String page, String path, Component part) {
+        if (part.isInline()) {
+            var family = raw(part.type());
+            if (!isDescribedElsewhere(family)) {
+                placeFamily(page, path, family, "kinds of " + part.family(), true);
+            }
+        } else {
+            var name = part.hasOthers() ? "NAME" : part.name();
+            var below = path.isEmpty() ? name : path + "." + name;
+            place(page, below, part.type(), below);
+        }
+    }
+
+    /// @param isKeyed whether the names of its kinds are keys, and not values of `kind`
+    private void placeFamily(
+            String page, String path, Class<?> family, String title, boolean isKeyed) {
+        var kinds = Names.kinds(family);
+        if (!places.keySet().containsAll(kinds.values())) {
+            places.put(family, new Place(page, title, path));
+        }
+        kinds.forEach((name, kind) -> {
+            if (Component.of(kind).isEmpty()) {
+                return;
+            }
+            place(page, isKeyed ? path + "." + name : path, kind, name);
+        });
+    }
+
+    private ReferenceSection section(Class<?> type, Place place) {
+        return type.isRecord()
+                ? new ReferenceSection(
+                        place.title(),
+                        place.path(),
+                        "",
+                        COLUMNS,
+                        Component.of(type).stream()
+                                .flatMap(part -> rows(type, part, place.page()))
+                                .toList())
+                : new ReferenceSection(
+                        place.title(),
+                        place.path(),
+                        "",
+                        List.of("Kind", "Meaning"),
+                        Names.kinds(type).entrySet().stream()
+                                .map(kind -> kind(kind.getKey(), kind.getValue(), place.page()))
+                                .toList());
+    }
+
+    private List<String> kind(String name, Class<?> kind, String page) {
+        var place = places.get(kind);
+        return List.of(
+                place == null ? "`" + name + "`" : "[`" + name + "`](" + place.link(page) + ")",
+                definition(kind));
+    }
+
+    private static String definition(Class<?> type) {
+        var definition = type.getAnnotation(Definition.class);
+        return definition == null ? "" : definition.value();
+    }
+
+    private Stream<List<String>> rows(Class<?> type, Component part, String page) {
+        if (part.isInline()) {
+            return Stream.of(
+                    List.of(
+                            "`" + part.family().toUpperCase(Locale.ROOT) + "`",
+                            type(part.type(), page),
+                            "required",
+                            "",
+                            "one " + part.family() + ", with its name as the key"));
+        }
+        var said = DEFAULT.matcher(part.description());
+        boolean saysWhatElse = part.byDefault().isEmpty() && said.matches();
+        var byDefault =
+                !part.byDefault().isEmpty()
+                        ? "`" + part.byDefault() + "`"
+                        : saysWhatElse
+                                ? said.group(2) == null ? said.group(3) : said.group(2)
+                                : inItsPlace(part);
+        var meaning = saysWhatElse ? said.group(1) : part.description();
+        return Stream.of(
+                List.of(
+                        "`" + name(type, part) + "`",
+                        type(part.type(), page) + (part.mayBeUnlimited() ? " or `unlimited`" : ""),
+                        byDefault,
+                        SettingRange.of(type, part),
+                        meaning + formerly(part) + choices(part.type())));
+    }
+
+    private static String formerly(Component part) {
+        return part.formerly().isEmpty() ? "" : " (formerly `" + part.formerly() + "`)";
+    }
+
+    /// The default to show if none is declared. An optional setting's description gives its own.
+    private static String inItsPlace(Component part) {
+        return !part.mayBeAbsent() ? "required" : raw(part.type()) == Optional.class ? "" : "none";
+    }
+
+    /// The key of a setting; in upper case if the user chooses the key.
+    private static String name(Class<?> type, Component part) {
+        boolean isKey =
+                type.isAnnotationPresent(Keyed.class) && part.equals(Component.of(type).getFirst());
+        return part.hasOthers()
+                ? "NAME"
+                : isKey ? part.name().toUpperCase(Locale.ROOT) : part.name();
+    }
+
+    /// The text of the Type column.
+    private String type(Type type, String page) {
+        var raw = raw(type);
+        if (raw == Optional.class) {
+            return type(argument(type), page);
+        } else if (raw == List.class) {
+            return "list: " + type(argument(type), page);
+        } else if (raw == Map.class) {
+            return "by name: " + type(argument(type), page);
+        } else if (raw == Pattern.class) {
+            return "[an observation](events.md)";
+        } else if (raw.isEnum()) {
+            return Scalars.constants(raw).stream()
+                    .map(name -> "`" + name + "`")
+                    .collect(Collectors.joining(", "));
+        } else if (Scalars.isScalar(raw)) {
+            return scalar(raw);
+        } else if (raw.isAnnotationPresent(Door.class)) {
+            return "custom class";
+        } else if (raw.isAnnotationPresent(Bare.class)) {
+            return type(Component.of(raw).getFirst().type(), page);
+        }
+        var place = places.get(raw);
+        return place == null
+                ? Names.kinds(raw).entrySet().stream()
+                        .map(kind -> kind(kind.getKey(), kind.getValue(), page).getFirst())
+                        .collect(Collectors.joining(", "))
+                : "[" + place.title() + "](" + place.link(page) + ")";
+    }
+
+    private static String scalar(Class<?> type) {
+        return type == Distribution.class
+                ? "distribution"
+                : Scalars.noun(type).replaceFirst("^an? ", "");
+    }
+
+    /// How values are written that are neither texts nor numbers.
+    public static ReferenceSection types() {
+        return new ReferenceSection(
+                "types",
+                "The syntax of values. A setting may also refer to an entry of `params` as"
+                        + " `$name`.",
+                List.of("Type", "Example", "Meaning"),
+                Syntaxes.ALL.stream()
+                        .map(syntax ->
+                                List.of(
+                                        scalar(syntax.type()),
+                                        "`" + syntax.example() + "`",
+                                        syntax.noun()))
+                        .toList());
+    }
+
+    /// The definitions of an enum's constants, one per line.
+    private static String choices(Type type) {
+        var raw = raw(type);
+        if (raw == Optional.class || raw == List.class) {
+            return choices(argument(type));
+        }
+        return raw.isEnum() ? meanings(raw) : "";
+    }
+
+    private static String meanings(Class<?> choices) {
+        var lines = new ArrayList<String>();
+        for (var constant : choices.getEnumConstants()) {
+            var meaning = definition((Enum<?>) constant);
+            if (!meaning.isEmpty()) {
+                lines.add("\n`" + Kind.name((Enum<?>) constant) + "`: " + meaning);
+            }
+        }
+        return String.join("", lines);
+    }
+
+    /// The definition of a constant; empty if it has none.
+    public static String definition(Enum<?> constant) {
+        try {
+            var definition =
+                    constant.getDeclaringClass()
+                            .getField(constant.name())
+                            .getAnnotation(Definition.class);
+            return definition == null ? "" : definition.value();
+        } catch (NoSuchFieldException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}

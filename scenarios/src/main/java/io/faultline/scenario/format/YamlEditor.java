@@ -1,0 +1,126 @@
+package io.faultline.scenario.format;
+
+import org.snakeyaml.engine.v2.exceptions.Mark;
+
+import java.util.List;
+import java.util.Optional;
+
+/// Inserts or replaces a setting in the text of a YAML scenario file, preserving comments, order
+/// and layout. An alias is expanded only where the edit would otherwise affect a second place.
+public final class YamlEditor {
+    private final String text;
+    private final TextNode root;
+
+    private YamlEditor(String text) {
+        this.text = text;
+        this.root = TextNode.of(text);
+    }
+
+    /// Returns the text with a setting added. The setting must not be present yet.
+    ///
+    /// @param path keys and indices from the root, such as `faults[0].crash.nodes`
+    /// @param value the value in YAML syntax
+    public static String put(String text, String path, String value) {
+        var steps = List.of(path.split("\\.|(?=\\[)"));
+        return unshared(text, steps).put(steps, value);
+    }
+
+    /// Returns the text with a new value for an existing top-level setting.
+    public static String replace(String text, String key, String value) {
+        var insertion = unshared(text, List.of(key));
+        return insertion.replaced(insertion.root.below(key).orElseThrow(), value);
+    }
+
+    /// Expands aliases until no node on the path is an alias or the target of one.
+    private static YamlEditor unshared(String text, List<String> path) {
+        var insertion = new YamlEditor(text);
+        for (var alias = insertion.alias(path); alias.isPresent(); alias = insertion.alias(path)) {
+            var value = YamlWriter.flow(alias.get().value());
+            insertion = new YamlEditor(insertion.replaced(alias.get(), value));
+        }
+        return insertion;
+    }
+
+    private Optional<TextNode> alias(List<String> path) {
+        var node = Optional.of(root);
+        for (var step : path) {
+            node = node.flatMap(parent -> parent.below(step));
+            var alias =
+                    node.flatMap(it ->
+                            it.target().isPresent()
+                                    ? Optional.of(it)
+                                    : root.aliasesOf(it).findFirst());
+            if (alias.isPresent()) {
+                return alias;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private String put(List<String> path, String value) {
+        var parent = root;
+        for (int i = 0; i < path.size(); i++) {
+            var below = parent.below(path.get(i));
+            if (below.isEmpty()) {
+                return put(parent, path.subList(i, path.size()), value);
+            }
+            parent = below.get();
+        }
+        throw new IllegalArgumentException(String.join(".", path) + " is already set");
+    }
+
+    /// Adds an entry to a mapping, or expands a bare kind name into a mapping with the entry.
+    private String put(TextNode parent, List<String> path, String value) {
+        if (parent.isScalar()) {
+            return replaced(
+                    parent, "{ kind: " + parent.text() + ", " + entry(path, value, false) + " }");
+        }
+        var children = parent.children();
+        if (children.isEmpty()) {
+            return replaced(parent, "{ " + entry(path, value, false) + " }");
+        }
+        var lastKey = children.get(children.size() - 2);
+        int end = end(children.getLast());
+        var entry = entry(path, value, lastKey.isDoubleQuoted());
+        if (parent.isFlow()) {
+            return replaced(end, end, ", " + entry);
+        }
+        var newLine = text.contains("\r\n") ? "\r\n" : text.contains("\r") ? "\r" : "\n";
+        int line = text.indexOf(newLine.charAt(newLine.length() - 1), end);
+        int at = line < 0 ? text.length() : line + 1;
+        var indent = " ".repeat(lastKey.first().getStartMark().orElseThrow().getColumn());
+        return replaced(at, at, (line < 0 ? newLine : "") + indent + entry + newLine);
+    }
+
+    /// As in `recovery: { stops: all }`.
+    private static String entry(List<String> path, String value, boolean isJson) {
+        var key = isJson ? '"' + path.getFirst() + '"' : path.getFirst();
+        if (path.size() > 1) {
+            return key + ": { " + entry(path.subList(1, path.size()), value, isJson) + " }";
+        }
+        boolean isText = YamlReader.typeOf(value) == Yaml.Type.TEXT && !value.matches("[\\[{].*");
+        return key + ": " + (isJson && isText ? '"' + value + '"' : value);
+    }
+
+    private String replaced(int from, int to, String by) {
+        return text.substring(0, from) + by + text.substring(to);
+    }
+
+    private String replaced(TextNode node, String by) {
+        return replaced(at(node.first().getStartMark().orElseThrow()), end(node), by);
+    }
+
+    /// Where a value ends, without the line breaks after a block scalar.
+    private int end(TextNode node) {
+        int end = at(node.last().getEndMark().orElseThrow());
+        while (end > 0 && "\r\n".indexOf(text.charAt(end - 1)) >= 0) {
+            end--;
+        }
+        return end;
+    }
+
+    /// Converts the YAML parser's code point index to a `char` offset.
+    private int at(Mark mark) {
+        return text.offsetByCodePoints(0, mark.getIndex());
+    }
+}

@@ -1,0 +1,155 @@
+package io.faultline.scenario.guidance;
+
+import io.faultline.kernel.random.RandomStreams;
+import io.faultline.scenario.FaultSampler;
+import io.faultline.scenario.PlannedFault;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.guidance.Corpus.Branch;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/// Generates the fault plans of a coverage-guided search from the [Feedback] of earlier runs. A
+/// plan is either new, or a mutation that replays a run of the [Corpus] up to some point and
+/// continues with other faults. Both mix timed faults with "aimed" faults, which fire on a known
+/// [Trigger] event.
+///
+/// Plans are deterministic: they depend only on the scenario, the seeds and the order of calls.
+public final class GuidedPlanner {
+
+    /// The fraction of plans that vary an earlier one.
+    private static final double VARIATIONS = 0.3;
+
+    /// The fraction of new plans with idle periods and bursts.
+    private static final double VARIED_LOAD = 0.3;
+
+    /// The fraction of plans that end with a restart. A restart reveals damaged files, but it also
+    /// ends hangs.
+    private static final double FINAL_RESTART = 0.3;
+
+    /// The fraction of plans at the fastest tempo in which most faults are aimed. Without files
+    /// there are few crash points, and timed faults find more.
+    private static final double MOSTLY_AIMED = 0.8;
+
+    /// A planned kill may stall a file call this much earlier. So a variation keeps the faults that
+    /// start within this time after its moment, and times no new ones there.
+    private static final Duration LOOKAHEAD = Duration.ofMillis(1001);
+
+    /// Its multiples spread evenly, so any few consecutive seeds cover all tempos.
+    private static final long GOLDEN_RATIO = 0x9E37_79B9_7F4A_7C15L;
+
+    private final FaultSampler sampler;
+    private final Duration chaos;
+    private final boolean mayVaryLoad;
+    private final Corpus corpus = new Corpus();
+
+    /// @throws IllegalArgumentException if the guide does not [apply][#appliesTo]
+    public GuidedPlanner(Scenario scenario) {
+        if (!appliesTo(scenario)) {
+            throw new IllegalArgumentException(
+                    scenario.name() + " generates no faults for programs");
+        }
+        this.sampler = FaultSampler.of(scenario).orElseThrow();
+        this.chaos = scenario.phases().chaos();
+        // Thresholds may presume the load that the scenario states.
+        this.mayVaryLoad =
+                scenario.programs().orElseThrow().varyLoad().isEmpty()
+                        && scenario.thresholds().isEmpty();
+    }
+
+    /// Whether a scenario generates faults for programs, and has time to inject them.
+    public static boolean appliesTo(Scenario scenario) {
+        return FaultSampler.of(scenario).isPresent() && scenario.phases().chaos().toMillis() > 0;
+    }
+
+    /// Adds the result of a run to the corpus.
+    ///
+    /// @param plan empty if the run must not be varied
+    public void learn(Optional<GuidedPlan> plan, Feedback feedback) {
+        corpus.add(plan, feedback);
+    }
+
+    /// The plan for a seed of the search.
+    public GuidedPlan plan(long seed) {
+        var dice = new PlanRandom(new RandomStreams(seed).stream("guide"));
+        double pace = (seed * GOLDEN_RATIO >>> 11) * 0x1p-53;
+        var branch =
+                dice.chance(VARIATIONS)
+                        ? corpus.chooseBranch(it -> prefix(it).size() < sampler.limit(), dice)
+                        : Optional.<Branch>empty();
+        if (branch.isPresent()) {
+            return variation(branch.get(), pace, dice);
+        }
+        var builder = new PlanBuilder(sampler, corpus.hostsWithFiles(), 0, chaos, pace, dice);
+        fill(builder, 0, sampler.limit(), pace, dice);
+        boolean variesLoad = mayVaryLoad && dice.chance(VARIED_LOAD);
+        return new GuidedPlan(seed, variesLoad, sampler.ownFaults(seed), builder.faults());
+    }
+
+    private GuidedPlan variation(Branch branch, double pace, PlanRandom dice) {
+        var parent = branch.plan();
+        var moment = branch.moment();
+        var faults = new ArrayList<>(prefix(branch));
+        var idle =
+                IntStream.range(0, faults.size())
+                        .filter(i -> !branch.tookEffect(parent.own().size() + i))
+                        .boxed()
+                        .collect(Collectors.toCollection(ArrayDeque::new));
+        long earliest = moment.at().plus(LOOKAHEAD).toMillis() + 1;
+        int slots =
+                earliest < chaos.toMillis() ? sampler.limit() - faults.size() + idle.size() - 1 : 0;
+        var builder =
+                new PlanBuilder(sampler, corpus.hostsWithFiles(), earliest, chaos, pace, dice);
+        builder.addAimed(
+                new TriggerWindow(
+                        moment.trigger(), Optional.of(moment.host()), moment.at().toMillis()),
+                slots == 0,
+                1 + slots / 2);
+        fill(builder, earliest, slots, pace, dice);
+        // A fault without effect can give up its position, and the others keep theirs.
+        for (var fault : builder.faults()) {
+            if (idle.isEmpty()) {
+                faults.add(fault);
+            } else {
+                faults.set(idle.remove(), fault);
+            }
+        }
+        return new GuidedPlan(parent.seed(), parent.variesLoad(), parent.own(), faults);
+    }
+
+    /// The faults of a plan up to the last one that can affect the run before the moment.
+    private static List<PlannedFault> prefix(Branch branch) {
+        var faults = branch.plan().generated();
+        var horizon = branch.moment().at().plus(LOOKAHEAD);
+        int count = faults.size();
+        while (count > 0 && faults.get(count - 1).earliest().compareTo(horizon) > 0) {
+            count--;
+        }
+        return faults.subList(0, count);
+    }
+
+    /// Adds up to `slots` faults. Short faults leave room for more aimed ones.
+    private void fill(PlanBuilder builder, long earliest, int slots, double pace, PlanRandom dice) {
+        boolean restarts = slots > 2 && dice.chance(FINAL_RESTART) && builder.addRestart();
+        int left = restarts ? slots - 1 : slots;
+        boolean isMostlyAimed =
+                dice.chance(MOSTLY_AIMED * (1 - pace)) && !corpus.hostsWithFiles().isEmpty();
+        double share = isMostlyAimed ? dice.uniform(0.5, 0.9) : dice.uniform(0.1, 0.45);
+        int aimed =
+                corpus.triggers().isEmpty()
+                        ? 0
+                        : Math.clamp(Math.round(left * share), 0, Math.max(0, left - 1));
+        builder.addTimed(left - aimed);
+        var aims =
+                new TriggerWindowSelector(
+                        corpus, builder.strikes(), earliest, chaos.toMillis(), dice);
+        for (int i = 0; i < aimed; i++) {
+            aims.next().ifPresent(aim -> builder.addAimed(aim, false, aimed));
+        }
+    }
+}

@@ -1,0 +1,248 @@
+package io.faultline.scenario.index;
+
+import io.faultline.report.json.Json;
+import io.faultline.report.text.ShellWords;
+
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonToken;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// One row of the [ResultsIndex]: a directory with the results of a run, search or other command.
+/// Its verdict is read from the first few kilobytes of the result file.
+///
+/// @param folder the results directory
+/// @param kind the command that produced the results
+/// @param time when the result file was last written
+record IndexEntry(Path folder, Kind kind, FileTime time) {
+
+    /// The number of bytes read from a result file. The file may be large, and all needed fields
+    /// are at its beginning.
+    private static final int HEAD = 4096;
+
+    /// The kinds of results.
+    enum Kind {
+        RUN("result.json", "report.html"),
+        SEARCH("summary.json", "summary.html"),
+        SWEEP("sweep.json", "sweep.html"),
+        TUNE("tune.json", "tune.html"),
+        SHRINK("shrunk.txt", "shrunk.html"),
+        EXPLANATION("explain.json", "explain.html"),
+        /// A search or a sweep that is still running, or was killed.
+        UNFINISHED("runs.ndjson", "");
+
+        private final String file;
+        private final String page;
+
+        /// @param file the file that identifies this kind of results
+        /// @param page the HTML report to link to
+        Kind(String file, String page) {
+            this.file = file;
+            this.page = page;
+        }
+
+        /// The kind of results in a directory with these files.
+        static Optional<Kind> of(Set<String> files) {
+            return List.of(values()).stream().filter(kind -> files.contains(kind.file)).findFirst();
+        }
+    }
+
+    /// The summary that the index shows.
+    ///
+    /// @param tone `held`, `violated`, `inconclusive` or `neutral`
+    /// @param word the verdict
+    /// @param scenario the name of the scenario
+    /// @param seeds the seeds, as text
+    /// @param remark further details
+    /// @param sets the `--set` overrides that all runs have in common
+    record Outcome(
+            String tone,
+            String word,
+            String scenario,
+            String seeds,
+            String remark,
+            List<String> sets) {
+
+        Outcome(String tone, String word, String scenario, String seeds, String remark) {
+            this(tone, word, scenario, seeds, remark, List.of());
+        }
+
+        private Outcome with(List<String> sets) {
+            return new Outcome(tone, word, scenario, seeds, remark, sets);
+        }
+    }
+
+    static IndexEntry of(Path folder, Kind kind) throws IOException {
+        return new IndexEntry(folder, kind, Files.getLastModifiedTime(folder.resolve(kind.file)));
+    }
+
+    /// The file to link to: the HTML report, or the result file if there is none, as with earlier
+    /// versions. Unfinished results link to the report of their search, sweep or tuning.
+    Path page() {
+        return (kind == Kind.UNFINISHED
+                        ? Stream.of(Kind.SEARCH, Kind.SWEEP, Kind.TUNE)
+                        : Stream.of(kind))
+                .map(it -> folder.resolve(it.page))
+                .filter(Files::exists)
+                .findFirst()
+                .orElse(folder.resolve(kind.file));
+    }
+
+    /// Reads the summary. A file that cannot be parsed is reported as damaged.
+    Outcome outcome() throws IOException {
+        if (kind == Kind.UNFINISHED) {
+            return new Outcome(
+                    "inconclusive",
+                    "unfinished",
+                    "",
+                    "",
+                    "still running, or can be continued with --resume");
+        }
+        var head = head();
+        if (kind == Kind.SHRINK) {
+            var lines = head.lines().toList();
+            var about = lines.isEmpty() ? new String[] {""} : lines.getFirst().split(", seed ");
+            return about.length < 2 || lines.size() < 2
+                    ? damaged()
+                    : new Outcome("neutral", "shrunk", about[0], about[1], lines.get(1));
+        }
+        var fields = fields(head);
+        if (!fields.containsKey("scenario")) {
+            return damaged();
+        }
+        var scenario = fields.get("scenario");
+        var seed = fields.getOrDefault("seedText", "");
+        var seeds = fields.getOrDefault("seeds", "");
+        var outcome = outcome(fields, scenario, seed, seeds);
+        return switch (kind) {
+            case RUN, EXPLANATION -> outcome.with(sets(fields.getOrDefault("replay", "")));
+            case SEARCH ->
+                    outcome.with(
+                            sets(
+                                    fields.getOrDefault(
+                                            "groups.replay",
+                                            fields.getOrDefault("found.replay", ""))));
+            default -> outcome;
+        };
+    }
+
+    /// The values of `--set` in the first replay command.
+    private static List<String> sets(String commands) {
+        var words = ShellWords.of(commands.split(", \\./")[0]);
+        return IntStream.range(1, words.size())
+                .filter(i -> words.get(i - 1).equals("--set"))
+                .mapToObj(words::get)
+                .toList();
+    }
+
+    private Outcome outcome(
+            Map<String, String> fields, String scenario, String seed, String seeds) {
+        return switch (kind) {
+            case RUN -> {
+                var verdict = fields.getOrDefault("verdict", "");
+                var grave = fields.getOrDefault("grave", "");
+                yield Set.of("held", "violated", "inconclusive").contains(verdict)
+                        ? new Outcome(
+                                verdict,
+                                verdict,
+                                scenario,
+                                seed,
+                                grave.isEmpty() ? "" : "severe findings at the end: " + grave)
+                        : damaged();
+            }
+            case SEARCH -> search(fields, scenario, seeds);
+            case TUNE ->
+                    new Outcome(
+                            "interrupted".equals(fields.get("ended")) ? "inconclusive" : "neutral",
+                            fields.getOrDefault("verdict", ""),
+                            scenario,
+                            seeds,
+                            "");
+            case SWEEP -> {
+                boolean isOver = "all".equals(fields.get("ended"));
+                yield new Outcome(
+                        isOver ? "neutral" : "inconclusive",
+                        isOver ? "complete" : "interrupted",
+                        scenario,
+                        seeds,
+                        "");
+            }
+            default ->
+                    new Outcome(
+                            "neutral",
+                            "explained",
+                            scenario,
+                            seed,
+                            fields.getOrDefault("explained", ""));
+        };
+    }
+
+    private static Outcome search(Map<String, String> fields, String scenario, String seeds) {
+        var failed = fields.getOrDefault("runs.failed", "0");
+        var counts = failed + " of " + fields.getOrDefault("runs.all", "0") + " runs failed";
+        if (!failed.equals("0")) {
+            return new Outcome("violated", "failures", scenario, seeds, counts);
+        }
+        if ("interrupted".equals(fields.get("ended"))) {
+            return new Outcome("inconclusive", "interrupted", scenario, seeds, counts);
+        }
+        return "0".equals(fields.get("exitCode"))
+                ? new Outcome("held", "clean", scenario, seeds, counts)
+                : new Outcome(
+                        "inconclusive",
+                        "inconclusive",
+                        scenario,
+                        seeds,
+                        "%s, %s inconclusive"
+                                .formatted(counts, fields.getOrDefault("runs.inconclusive", "0")));
+    }
+
+    private static Outcome damaged() {
+        return new Outcome("inconclusive", "damaged", "", "", "the results file cannot be read");
+    }
+
+    private String head() throws IOException {
+        try (var in = Files.newInputStream(folder.resolve(kind.file))) {
+            return new String(in.readNBytes(HEAD), StandardCharsets.UTF_8);
+        }
+    }
+
+    /// Flattens possibly truncated JSON into dotted paths such as `runs.failed`. The items of an
+    /// array are joined with commas.
+    private static Map<String, String> fields(String text) {
+        var fields = new LinkedHashMap<String, String>();
+        var names = new ArrayDeque<String>();
+        try (var parser = Json.parser(text.getBytes(StandardCharsets.UTF_8))) {
+            for (var token = parser.nextToken(); token != null; token = parser.nextToken()) {
+                if (token == JsonToken.START_OBJECT || token == JsonToken.START_ARRAY) {
+                    names.addLast("");
+                } else if (token == JsonToken.END_OBJECT || token == JsonToken.END_ARRAY) {
+                    names.removeLast();
+                } else if (token == JsonToken.PROPERTY_NAME) {
+                    names.removeLast();
+                    names.addLast(parser.currentName());
+                } else {
+                    fields.merge(
+                            String.join(".", names).replaceFirst("\\.$", ""),
+                            parser.getString(),
+                            (one, other) -> one + ", " + other);
+                }
+            }
+        } catch (JacksonException _) {
+            // The text is truncated.
+        }
+        return fields;
+    }
+}

@@ -1,0 +1,441 @@
+package io.faultline.scenario.judge;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Trace;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.observation.ProgramObserved.ProgramExited;
+import io.faultline.report.UnexpectedFinding;
+import io.faultline.report.invariant.history.ClientCall;
+import io.faultline.report.invariant.history.ClientHistory;
+import io.faultline.report.text.Printable;
+import io.faultline.report.text.Quantity;
+import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckKind;
+import io.faultline.report.verdict.Concern;
+import io.faultline.report.verdict.Judgement;
+import io.faultline.report.verdict.Severity;
+import io.faultline.scenario.Judge;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.client.Clients;
+import io.faultline.scenario.format.OptionalLimit;
+import io.faultline.scenario.judge.CallSeries.Attempt;
+import io.faultline.scenario.judge.CallSeries.Ending;
+import io.faultline.scenario.judge.SilentClients.Lull;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The liveness check for runs of real programs: while no fault is active, every client that makes
+/// calls must get a response within a bound. The bound is the scenario's `expect.progress`, or else
+/// a [DefaultProgressBound].
+///
+/// Without `expect.progress`, a wait that the run is too short to decide is reported as a finding.
+/// It makes the run inconclusive only with `--strict`.
+public final class ClientProgressCheck {
+
+    /// A pause between failed calls counts for at most this part of the bound, and a wait that long
+    /// which never ends is reported.
+    private static final int FRACTION = 3;
+
+    private static final int QUOTED = 160;
+    private static final int LISTED = 3;
+
+    private final Scenario scenario;
+    private final Trace trace;
+    private final long end;
+    private final Optional<Long> configured;
+    private final long base;
+    private final Set<String> declared;
+    private final Disruptions disruptions;
+    private final List<Interval> periods;
+    private final List<CallSeries> kinds;
+    private final DefaultProgressBound byDefault;
+    private final Optional<Judgement> failedWrites;
+    private final List<ClientStall> stalls = new ArrayList<>();
+
+    private ClientProgressCheck(Scenario scenario, Trace trace, ClientHistory history, long end) {
+        this.scenario = scenario;
+        this.trace = trace;
+        this.end = end;
+        configured =
+                scenario.expect().progress().flatMap(OptionalLimit::limit).map(Duration::toNanos);
+        base = configured.orElse(DefaultProgressBound.BASE);
+        declared = scenario.clients().map(Clients::names).orElse(Set.of());
+        var all = history.calls();
+        var clients = all.stream().map(ClientCall::client).collect(Collectors.toSet());
+        disruptions = new Disruptions(scenario.programs().orElseThrow(), clients, trace, end);
+        periods = disruptions.faultFree();
+        var series =
+                periods.isEmpty()
+                        ? List.<CallSeries>of()
+                        : CallSeries.in(trace, all, declared, end);
+        var phases = scenario.phases();
+        long verify = phases.at(phases.chaos().plus(phases.quiet())).nanos();
+        kinds =
+                CallSeries.byKind(
+                        series,
+                        it ->
+                                declared.contains(it.call().client())
+                                        && it.from() >= verify
+                                        && !it.call().writes());
+        byDefault = new DefaultProgressBound(scenario.faults(), trace, disruptions, series);
+        failedWrites = failedWrites(all);
+        for (var calls : series) {
+            if (configured.isPresent()
+                    || byDefault.hasWorked() && !calls.neverWorked(disruptions.firstFault())) {
+                var due = periods.stream().flatMap(it -> it.without(calls.held()).stream());
+                stalls.addAll(ClientStall.in(calls, due.toList(), base / FRACTION));
+                if (!calls.held().isEmpty()) {
+                    // Failures add up, however often others take the lock in between.
+                    stalls.addAll(ClientStall.in(calls.failures(), periods, base / FRACTION));
+                }
+            }
+        }
+    }
+
+    /// The worst result of a declared client whose writes failed until the run ended.
+    private Optional<Judgement> failedWrites(List<ClientCall> calls) {
+        if (configured.isEmpty() && byDefault.isDamaged(end)) {
+            return Optional.empty();
+        }
+        long bound = configured.orElse(byDefault.ofWrites());
+        return new Interval(0, end)
+                .without(disruptions.all()).stream()
+                        .filter(it -> it.to() == end)
+                        .map(period -> new WriteAvailability(trace, calls, period, bound))
+                        .flatMap(check ->
+                                declared.stream()
+                                        .flatMap(client ->
+                                                check
+                                                        .judge(client)
+                                                        .map(it ->
+                                                                it.about(
+                                                                        Stream.concat(
+                                                                                        Stream.of(
+                                                                                                client),
+                                                                                        servers(
+                                                                                                client))
+                                                                                .toList()))
+                                                        .stream()))
+                        .min(Comparator.comparing(it -> it.answer() != Answer.VIOLATED));
+    }
+
+    /// The check of a run that ended at a given time; empty if it is off, or if there are no
+    /// programs.
+    public static Optional<ClientProgressCheck> of(
+            Scenario scenario, Trace trace, ClientHistory history, SimTime end) {
+        var expect = scenario.expect();
+        return scenario.programs()
+                .filter(_ -> !expect.progress().equals(Optional.of(OptionalLimit.OFF)))
+                .map(_ -> new ClientProgressCheck(scenario, trace, history, end.nanos()));
+    }
+
+    /// The result; empty if the default check could not decide.
+    ///
+    /// @param isComplete whether the run reached its end
+    public Optional<Judgement> judge(boolean isComplete) {
+        var violation = violation();
+        if (violation.isPresent()) {
+            return violation.map(this::violated);
+        }
+        if (failedWrites.isPresent()) {
+            return failedWrites;
+        }
+        var doubt = doubt(kinds);
+        var held = doubt.isEmpty() && isComplete ? held() : Optional.<Judgement>empty();
+        boolean isStrict = scenario.expect().never().contains(Judge.ANYTHING);
+        if (held.isPresent() || configured.isEmpty() && !(isStrict && found().isPresent())) {
+            return held.or(() -> isComplete ? readsHeld() : Optional.empty());
+        }
+        return Optional.of(
+                new Judgement(
+                        CheckKind.CLIENT_PROGRESS.id(),
+                        Concern.COVERAGE,
+                        Answer.INCONCLUSIVE,
+                        doubt.orElse("no call succeeded after a fault while none was active")));
+    }
+
+    /// Why the run does not show that all these series have recovered; empty if it does.
+    private Optional<String> doubt(List<CallSeries> series) {
+        var evidence =
+                new RecoveryEvidence(trace, disruptions, periods, series, base, base / FRACTION);
+        return undecided()
+                .map(this::whyUndecided)
+                .or(evidence::missing)
+                .or(() ->
+                        silent(series)
+                                .flatMap(SilentClients::any)
+                                .map(ClientProgressCheck::whySilent));
+    }
+
+    private Optional<SilentClients> silent(List<CallSeries> series) {
+        return series.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new SilentClients(
+                                scenario, series, disruptions, periods.getLast(), base / FRACTION));
+    }
+
+    private static String whySilent(Lull lull) {
+        return ("%s had no successful %s from %s to %s; progress is undecided, because it may be"
+                        + " stuck or idle; let a client exit when it has finished")
+                .formatted(
+                        lull.series().client(),
+                        lull.series().noun(),
+                        instant(lull.span().from()),
+                        instant(lull.span().to()));
+    }
+
+    /// A wait or a silence that never ended, and that the default check could not decide.
+    public Optional<UnexpectedFinding> found() {
+        if (configured.isPresent() || violation().isPresent() || failedWrites.isPresent()) {
+            return Optional.empty();
+        }
+        return undecided()
+                .map(stall -> stalled(stall.span(), whyUndecided(stall), witness(stall)))
+                .or(() ->
+                        silent(kinds)
+                                .flatMap(it -> it.sinceLastFault(base))
+                                .map(ClientProgressCheck::stalled));
+    }
+
+    private static UnexpectedFinding stalled(Lull lull) {
+        return stalled(
+                lull.span(), whySilent(lull), lull.series().attempts().getLast().call().begin());
+    }
+
+    private static UnexpectedFinding stalled(Interval span, String sentence, int witness) {
+        return new UnexpectedFinding(
+                "stalled-client",
+                Severity.SERVICE,
+                new SimTime(span.from()),
+                new SimTime(span.to()),
+                Printable.of(sentence),
+                Optional.empty(),
+                "progress: off",
+                witness);
+    }
+
+    private OptionalLong bound(ClientStall stall) {
+        if (configured.isPresent()) {
+            return OptionalLong.of(base);
+        }
+        if (excuse(stall).isPresent()) {
+            return OptionalLong.empty();
+        }
+        // An acquire that fails while the lock is held may only have timed out.
+        long held = stall.series().held().stream().mapToLong(stall.span()::overlap).sum();
+        return byDefault.of(stall).stream().map(it -> it + held).findFirst();
+    }
+
+    /// Why a correct system may cause this wait, however long it is.
+    private Optional<String> excuse(ClientStall stall) {
+        if (stall.series().orphaned().stream().anyMatch(it -> it.overlap(stall.span()) > 0)) {
+            return Optional.of("the lock's holder ended, and its lease may not have expired");
+        }
+        return stall.ending() == Ending.UNKNOWN && disruptions.hasLostPeer(stall.span().to())
+                ? Optional.of("a program that may have served the others has finished")
+                : Optional.empty();
+    }
+
+    private Optional<ClientStall> violation() {
+        return stalls.stream()
+                .filter(it -> it.waited() > base && it.waited() > bound(it).orElse(Long.MAX_VALUE))
+                .min(Comparator.comparingLong(it -> it.span().from()));
+    }
+
+    private Optional<ClientStall> undecided() {
+        return stalls.stream()
+                .filter(it -> it.ending() == Ending.UNKNOWN)
+                .filter(it -> it.waited() >= base / FRACTION || lastsFromLastFault(it))
+                .filter(it -> it.series().lastResponse(end) <= it.span().from())
+                .max(Comparator.comparingLong(ClientStall::waited));
+    }
+
+    private boolean lastsFromLastFault(ClientStall stall) {
+        return stall.period().to() == end
+                && stall.waited() >= ClientStall.NOTICEABLE
+                && end - stall.span().to() <= base / FRACTION
+                && stall.series().lastResponse(end) <= stall.period().from();
+    }
+
+    private Judgement violated(ClientStall stall) {
+        return new Judgement(
+                        CheckKind.CLIENT_PROGRESS.id(),
+                        Concern.LIVENESS,
+                        Answer.VIOLATED,
+                        "%s (%s: %s): %s%s"
+                                .formatted(
+                                        headline(stall),
+                                        configured.isPresent()
+                                                ? "limit"
+                                                : "default of expect.progress",
+                                        Quantity.time(bound(stall).orElseThrow()),
+                                        details(stall),
+                                        remedy(stall)),
+                        OptionalInt.of(witness(stall)))
+                .about(
+                        Stream.concat(
+                                        Stream.of(stall.series().client()),
+                                        Stream.concat(
+                                                servers(stall.series().client()),
+                                                disruptions.fatalExits().stream()
+                                                        .map(Trace.Entry::actor)))
+                                .toList());
+    }
+
+    /// The hosts to which a declared client connects.
+    private Stream<String> servers(String client) {
+        return scenario.clients().map(it -> it.clients().get(client)).stream()
+                .flatMap(it -> it.hosts().stream())
+                .map(NodeId::name);
+    }
+
+    private String remedy(ClientStall stall) {
+        if (isBlocked(stall) || !disruptions.fatalExits().isEmpty()) {
+            return "";
+        }
+        return "; if such failures are correct, as on a former leader, %sset expect.progress: off"
+                .formatted(
+                        declared.contains(stall.series().client())
+                                ? ""
+                                : "report them as refused (RefusedException) or ");
+    }
+
+    private String whyUndecided(ClientStall stall) {
+        var bound = bound(stall);
+        return "%s, and none later: %s; progress is undecided, because %s"
+                .formatted(
+                        headline(stall),
+                        details(stall),
+                        bound.isEmpty()
+                                ? excuse(stall).orElse("a storage fault may need an operator")
+                                        + "; set expect.progress"
+                                : "%s is allowed; lengthen phases.quiet or %s expect.progress"
+                                        .formatted(
+                                                Quantity.time(bound.getAsLong()),
+                                                configured.isPresent() ? "lower" : "set"));
+    }
+
+    private String headline(ClientStall stall) {
+        long faultFree =
+                periods.stream()
+                        .mapToLong(Interval::from)
+                        .filter(it -> it <= stall.span().from())
+                        .max()
+                        .orElseThrow();
+        return "%s had no successful %s from %s to %s, with no fault active since %s"
+                .formatted(
+                        stall.series().client(),
+                        stall.series().noun(),
+                        instant(stall.span().from()),
+                        instant(stall.span().to()),
+                        instant(faultFree));
+    }
+
+    private String details(ClientStall stall) {
+        var parts = new ArrayList<String>();
+        if (isBlocked(stall)) {
+            parts.add(
+                    "'%s' has waited since %s"
+                            .formatted(
+                                    quoted(stall.longest().call().begin()),
+                                    instant(stall.longest().from())));
+        }
+        stall.lastFailure()
+                .ifPresent(last ->
+                        parts.add(
+                                "%s failed, the last with '%s'"
+                                        .formatted(
+                                                Quantity.count(stall.failed().size(), "call"),
+                                                quoted(last.call().end().orElseThrow()))));
+        for (var exit : disruptions.fatalExits().stream().limit(LISTED).toList()) {
+            parts.add(
+                    "%s exited at %s with code %s and has no restartAfter"
+                            .formatted(
+                                    exit.actor(),
+                                    instant(exit.time().nanos()),
+                                    ((ProgramExited) exit.what()).code()));
+        }
+        return String.join("; ", parts);
+    }
+
+    /// Whether one call accounts for most of a wait.
+    private static boolean isBlocked(ClientStall stall) {
+        return stall.failed().isEmpty() || stall.longest().length() > stall.span().length() / 2;
+    }
+
+    /// The invocation of the call that hangs, or the last failure.
+    private static int witness(ClientStall stall) {
+        return stall.lastFailure()
+                .filter(_ -> !isBlocked(stall))
+                .map(Attempt::call)
+                .flatMap(it -> it.end())
+                .orElse(stall.longest().call().begin());
+    }
+
+    private Optional<Judgement> held() {
+        return stalls.stream()
+                .filter(it -> it.ending() == Ending.SUCCEEDED)
+                .max(Comparator.comparingLong(ClientStall::waited))
+                .map(slowest ->
+                        new Judgement(
+                                CheckKind.CLIENT_PROGRESS.id(),
+                                Concern.LIVENESS,
+                                Answer.HELD,
+                                "longest wait without a fault: %s (%s)%s"
+                                        .formatted(
+                                                Quantity.time(slowest.waited()),
+                                                slowest.series().client(),
+                                                unchecked())));
+    }
+
+    /// Declared clients stop writing at their first success after chaos. If a fault lasts longer,
+    /// only their final reads show a recovery, which is a weaker result.
+    private Optional<Judgement> readsHeld() {
+        var tried = kinds.stream().filter(it -> !hasStoppedWriting(it)).toList();
+        return kinds.stream()
+                .filter(this::hasStoppedWriting)
+                .findFirst()
+                .filter(_ -> doubt(tried).isEmpty())
+                .map(writes ->
+                        new Judgement(
+                                CheckKind.READ_PROGRESS.id(),
+                                Concern.LIVENESS,
+                                Answer.HELD,
+                                "%s began no write after the last fault; end the faults within phases.chaos to check writes too%s"
+                                        .formatted(writes.client(), unchecked())));
+    }
+
+    private boolean hasStoppedWriting(CallSeries calls) {
+        return declared.contains(calls.client())
+                && !calls.noun().equals(CallSeries.READ)
+                && calls.attempts().getLast().from() < periods.getLast().from();
+    }
+
+    /// A remark on the final period that was not checked; empty if there is none.
+    private String unchecked() {
+        var last = periods.getLast();
+        return last.to() < end
+                ? "; not checked after %s, when a lasting disruption began"
+                        .formatted(instant(last.to()))
+                : "";
+    }
+
+    private String quoted(int entry) {
+        var line = trace.get(entry).what().toString();
+        return line.length() > QUOTED ? line.substring(0, QUOTED) + "…" : line;
+    }
+
+    private static String instant(long nanos) {
+        return Quantity.inMilliseconds(SimTime.format(nanos));
+    }
+}

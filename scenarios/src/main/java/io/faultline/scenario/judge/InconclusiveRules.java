@@ -1,0 +1,105 @@
+package io.faultline.scenario.judge;
+
+import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckId;
+import io.faultline.report.verdict.CheckKind;
+import io.faultline.report.verdict.Concern;
+import io.faultline.report.verdict.Judgement;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// Downgrades check results to inconclusive when the run did not test what the check assumes: a
+/// program failed to start, a list response looks paginated, the run ended early, or a program
+/// needed a feature that Faultline does not simulate.
+record InconclusiveRules(FinishedRun run) {
+
+    /// Returns the adjusted results, with added results that give the reasons.
+    List<Judgement> apply(List<Judgement> checked) {
+        var results = new ArrayList<>(checked);
+        run.falseStart().ifPresent(start -> afterFalseStart(start, results));
+        results.replaceAll(this::afterPartialList);
+        if (!run.isComplete()) {
+            afterEarlyEnd(results);
+        }
+        Limitation.of(run.trace(), run.output().refusal(), run.end(), results)
+                .ifPresent(limitation -> afterLimitation(limitation, results));
+        return results;
+    }
+
+    /// An expected event may be missing only because its program exited. Observed violations stand.
+    private void afterFalseStart(StartupFailure start, List<Judgement> results) {
+        var settled = settledObservations();
+        results.replaceAll(it ->
+                it.answer() == Answer.VIOLATED
+                                && it.witness().isEmpty()
+                                && !settled.contains(it.check())
+                        ? it.inconclusive(
+                                "not tested because %s exited early: %s"
+                                        .formatted(start.program(), it.remark()))
+                        : it);
+    }
+
+    /// A list that looks like one page proves no loss, unless a fault explains its length.
+    private Judgement afterPartialList(Judgement result) {
+        return result.anomaly()
+                .filter(_ -> result.answer() == Answer.VIOLATED)
+                .flatMap(it -> PartialList.behind(it, run))
+                .filter(list -> !list.mayBeLoss() && !list.hasDuplicates())
+                .map(list ->
+                        new Judgement(
+                                result.check(),
+                                Concern.COMPLETION,
+                                Answer.INCONCLUSIVE,
+                                result.finding() + "; but " + list.sentence(),
+                                result.witness()))
+                .orElse(result);
+    }
+
+    /// An observed violation stands, but whatever was not observed might still have come.
+    private void afterEarlyEnd(List<Judgement> results) {
+        var settled = settledObservations();
+        run.output().failed().forEach(threshold -> settled.add(CheckKind.THRESHOLD.of(threshold)));
+        results.replaceAll(it ->
+                settled.contains(it.check()) || isFinal(it)
+                        ? it
+                        : it.inconclusive(
+                                "still undecided at %s: %s".formatted(run.end(), it.finding())));
+        var end = new EarlyEnd(run);
+        results.add(end.isExhausted() ? 0 : results.size(), end.judgement());
+    }
+
+    private static boolean isFinal(Judgement result) {
+        return switch (result.concern()) {
+            case SAFETY, LIVENESS ->
+                    result.answer() == Answer.VIOLATED && result.witness().isPresent();
+            case THRESHOLD -> false;
+            case COVERAGE, COMPLETION -> true;
+        };
+    }
+
+    /// From a limitation on, the program did not behave as on a real host. Only earlier violations
+    /// stand, and the limitation leads the summary.
+    private static void afterLimitation(Limitation limitation, List<Judgement> results) {
+        results.removeIf(it -> it.check().equals(limitation.result().check()));
+        results.replaceAll(it ->
+                it.answer() == Answer.VIOLATED && limitation.mayExplain(it)
+                        ? it.inconclusive(
+                                "not tested because Faultline refused an unsupported request at %s: %s"
+                                        .formatted(limitation.time(), it.remark()))
+                        : it);
+        results.addFirst(limitation.result());
+    }
+
+    /// The expected observations whose results could not change after the last valid instant.
+    private Set<CheckId> settledObservations() {
+        var tested = run.falseStart().map(start -> start.exit().time()).orElse(run.end());
+        return run.expect().judge(run.trace(), run.scenario().phases()).stream()
+                .filter(it -> it.isSettled(tested))
+                .map(it -> CheckKind.OBSERVATION.of(it.expected()))
+                .collect(Collectors.toCollection(HashSet::new));
+    }
+}

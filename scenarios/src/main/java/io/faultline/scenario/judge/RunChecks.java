@@ -1,0 +1,73 @@
+package io.faultline.scenario.judge;
+
+import io.faultline.report.diagnosis.Finding;
+import io.faultline.report.verdict.Judgement;
+import io.faultline.report.verdict.Note;
+import io.faultline.report.verdict.Verdict;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// Computes the verdict of a finished run: applies every [Check] in a fixed order, adds notes and
+/// hints, and lets [InconclusiveRules] mark unsupported results as inconclusive.
+public final class RunChecks {
+
+    /// In the order in which their results are reported.
+    private static final List<Check> ALL =
+            List.of(
+                    run -> run.falseStart().map(StartupFailure::judgement).stream().toList(),
+                    run ->
+                            run.scenario()
+                                    .clients()
+                                    .map(it ->
+                                            new DeclaredClientCheck(
+                                                            it,
+                                                            run.scenario().programs().orElseThrow()
+                                                                    ::restarts,
+                                                            run.trace(),
+                                                            run.clients())
+                                                    .judge(run.isComplete()))
+                                    .orElse(List.of()),
+                    new ObservationCheck(),
+                    new OccurrenceCheck(),
+                    new GoalCheck(),
+                    new ThresholdCheck(),
+                    new InvariantCheck(),
+                    FinishedRun::assertions,
+                    ProgramCheck::judge,
+                    run ->
+                            run.progress().flatMap(it -> it.judge(run.isComplete())).stream()
+                                    .toList(),
+                    run ->
+                            new SevereFindingCheck(run.scenario(), run.measurements())
+                                    .judge(Finding.grave(run.findings(), run.end())),
+                    new CoverageCheck(),
+                    run -> SubstituteChecks.of(run.trace()));
+
+    private RunChecks() {}
+
+    public static Verdict verdict(FinishedRun run) {
+        var results = new ArrayList<Judgement>();
+        ALL.forEach(check -> results.addAll(check.judge(run)));
+        var notes = notes(run);
+        LaunchHints.addTo(results, notes, run.trace());
+        return new Verdict(new InconclusiveRules(run).apply(results), notes);
+    }
+
+    private static List<Note> notes(FinishedRun run) {
+        var notes = new ArrayList<>(SubstituteChecks.notes(run.trace(), run.scenario().programs()));
+        run.scenario().programs().ifPresent(it -> notes.addAll(ServerNotes.of(it, run.trace())));
+        NativeCodeNote.of(run.trace()).ifPresent(notes::add);
+        run.scenario()
+                .programs()
+                .ifPresent(it -> notes.addAll(new LaunchNotes(it, run.trace()).notes()));
+        var servers = run.clients().ignoredServers();
+        if (!servers.isEmpty()) {
+            notes.add(
+                    new Note(
+                            "client history",
+                            "ignores the call lines of servers: " + String.join(", ", servers)));
+        }
+        return notes;
+    }
+}

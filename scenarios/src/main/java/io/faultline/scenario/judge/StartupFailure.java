@@ -1,0 +1,157 @@
+package io.faultline.scenario.judge;
+
+import io.faultline.kernel.Trace;
+import io.faultline.model.observation.Observed.FaultInjected;
+import io.faultline.model.observation.Observed.NodeCrashed;
+import io.faultline.model.observation.ProgramObserved;
+import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.model.observation.ProgramObserved.ProgramExited;
+import io.faultline.model.observation.ProgramObserved.ProgramStarted;
+import io.faultline.report.text.Printable;
+import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckKind;
+import io.faultline.report.verdict.Concern;
+import io.faultline.report.verdict.Judgement;
+import io.faultline.scenario.ExpectedObservation;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.execution.CrashLoop;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// A simulated program that failed at start-up: it exited with an error before any fault was
+/// injected. This usually means a misconfiguration, so the run is inconclusive.
+///
+/// @param exit the trace entry of the exit
+/// @param said the last exception and the last line that the program printed, without stack frames
+public record StartupFailure(Trace.Entry exit, List<String> said) {
+
+    private static final Pattern EXCEPTION =
+            Pattern.compile("(Exception in thread|Caused by:) .*|[\\w.$]+(Exception|Error)(:.*)?");
+
+    /// The first unexpected start-up failure, or else the exit that completed a crash loop.
+    public static Optional<StartupFailure> in(Scenario scenario, Trace trace) {
+        return in(trace, scenario.expect().observed())
+                .or(() -> CrashLoop.in(scenario, trace).map(exit -> withoutError(trace, exit)));
+    }
+
+    /// For a program that exited with code 0. It has usually printed its usage, so the first line
+    /// is the most useful.
+    public static StartupFailure withoutError(Trace trace, Trace.Entry exit) {
+        for (var entry : trace.only(Printed.class)) {
+            var line = ((Printed) entry.what()).line();
+            if (entry.actor().equals(exit.actor()) && isSentence(line)) {
+                return new StartupFailure(exit, List.of(line));
+            }
+        }
+        return new StartupFailure(exit, List.of());
+    }
+
+    /// The first start-up failure whose exit the scenario does not expect.
+    public static Optional<StartupFailure> in(Trace trace, List<ExpectedObservation> expected) {
+        return all(trace).stream()
+                .filter(it -> expected.stream().noneMatch(it::isMeantBy))
+                .findFirst();
+    }
+
+    private boolean isMeantBy(ExpectedObservation expected) {
+        return expected.pattern().kind().equals(ProgramExited.class)
+                && expected.by().map(program()::equals).orElse(true);
+    }
+
+    /// All start-up failures in order, without programs that worked after a restart.
+    public static List<StartupFailure> all(Trace trace) {
+        var said = new HashMap<String, String>(); // looked up, never iterated
+        var thrown = new HashMap<String, String>(); // looked up, never iterated
+        var failed = new LinkedHashMap<String, StartupFailure>();
+        var running = new HashSet<String>();
+        boolean isBefore = true;
+        for (var entry :
+                trace.only(FaultInjected.class, NodeCrashed.class, ProgramObserved.class)) {
+            var program = entry.actor();
+            switch (entry.what()) {
+                case FaultInjected _ -> isBefore = false;
+                case ProgramStarted _ -> running.add(program);
+                case Printed(var line, _) -> {
+                    if (isBefore && isSentence(line)) {
+                        said.put(program, line);
+                        if (EXCEPTION.matcher(line).matches()) {
+                            thrown.put(program, line);
+                        }
+                    }
+                }
+                case ProgramExited(var code) when code != 0 -> {
+                    running.remove(program);
+                    if (isBefore) {
+                        var last =
+                                Stream.of(thrown.get(program), said.get(program))
+                                        .filter(Objects::nonNull)
+                                        .distinct()
+                                        .toList();
+                        failed.putIfAbsent(program, new StartupFailure(entry, last));
+                    }
+                }
+                case ProgramExited _ -> failed.remove(program);
+                case NodeCrashed(var node) when running.remove(node.name()) ->
+                        failed.remove(node.name());
+                default -> {}
+            }
+        }
+        failed.keySet().removeAll(running);
+        return List.copyOf(failed.values());
+    }
+
+    /// The innermost cause of the last exception that some hosts have printed before an index of
+    /// the trace.
+    public static Optional<String> lastException(Trace trace, Predicate<String> hosts, int before) {
+        var last = Optional.<String>empty();
+        for (var entry : trace.only(Printed.class)) {
+            var line = ((Printed) entry.what()).line();
+            if (entry.index() < before
+                    && hosts.test(entry.actor())
+                    && EXCEPTION.matcher(line).matches()) {
+                last = Optional.of(Printable.of(line));
+            }
+        }
+        return last;
+    }
+
+    private static boolean isSentence(String line) {
+        return !line.isBlank() && !Character.isWhitespace(line.charAt(0));
+    }
+
+    /// The name of the program.
+    public String program() {
+        return exit.actor();
+    }
+
+    /// A description of the failure, without a full stop.
+    public String sentence() {
+        int code = ((ProgramExited) exit.what()).code();
+        return "%s exited at %s with exit code %s%s%s"
+                .formatted(
+                        program(),
+                        exit.time(),
+                        code,
+                        code == 0 ? " before it listened on a port (check its 'arguments')" : "",
+                        said.isEmpty() ? "" : ": " + Printable.of(String.join("; last: ", said)));
+    }
+
+    public Judgement judgement() {
+        return new Judgement(
+                        CheckKind.STARTUP.id(),
+                        Concern.COVERAGE,
+                        Answer.INCONCLUSIVE,
+                        sentence(),
+                        OptionalInt.of(exit.index()))
+                .about(List.of(program()));
+    }
+}

@@ -1,0 +1,216 @@
+package io.faultline.scenario.lint;
+
+import io.faultline.model.Kind;
+import io.faultline.model.Protocol;
+import io.faultline.model.detector.Bertier;
+import io.faultline.model.detector.Connections;
+import io.faultline.model.detector.HeartbeatDetector;
+import io.faultline.model.detector.HeartbeatTimeout;
+import io.faultline.model.detector.MissedHeartbeats;
+import io.faultline.model.detector.NfdE;
+import io.faultline.model.detector.NfdS;
+import io.faultline.model.detector.Pace;
+import io.faultline.model.detector.PhiAccrual;
+import io.faultline.model.detector.Probe;
+import io.faultline.model.detector.Session;
+import io.faultline.model.detector.Tolerance;
+import io.faultline.model.detector.watch.Watch;
+import io.faultline.scenario.ParsedScenario;
+import io.faultline.scenario.lint.Contradiction.Setting;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// A uniform view of any heartbeat-based failure detector (timeout, session, probe, phi accrual and
+/// others) for lint rules. It gives the effective suspicion and failure timeouts under regular
+/// heartbeats, and proposes the setting changes that lengthen or shorten them.
+///
+/// @param at the path of the detector's settings
+record DetectorTimeouts(HeartbeatDetector detector, String at) {
+
+    private static final String AT = "protocol.detector";
+
+    /// The heartbeat detector of a protocol, including one within a connection-based detector.
+    static Optional<DetectorTimeouts> of(Protocol protocol) {
+        return switch (protocol.detector().orElse(null)) {
+            case Connections(HeartbeatDetector silence, _, _) ->
+                    Optional.of(new DetectorTimeouts(silence, AT + ".silence"));
+            case null, default -> alone(protocol);
+        };
+    }
+
+    /// The heartbeat detector of a protocol, unless closed connections also reveal crashes.
+    static Optional<DetectorTimeouts> alone(Protocol protocol) {
+        return protocol.detector()
+                .filter(HeartbeatDetector.class::isInstance)
+                .map(found -> new DetectorTimeouts((HeartbeatDetector) found, AT));
+    }
+
+    Duration heartbeat() {
+        return detector.heartbeat();
+    }
+
+    /// The silence after which a shard is suspected.
+    Duration suspect() {
+        return detector.suspicion();
+    }
+
+    /// The silence after which a shard is declared failed.
+    Duration failure() {
+        return switch (detector) {
+            case Probe probe -> probe.detection();
+            case Session session -> session.timeout().plus(session.confirm());
+            default -> detector.detection().minus(check()).minus(heartbeat());
+        };
+    }
+
+    Duration check() {
+        return detector.check();
+    }
+
+    Watch watch() {
+        return detector.watch();
+    }
+
+    Tolerance tolerance() {
+        return detector.tolerance();
+    }
+
+    /// A setting of the detector, or its effective timeout if it has no setting of that name.
+    Setting setting(ParsedScenario written, String key) {
+        boolean isMeant = key.equals("suspect") || key.equals("failure");
+        return !isMeant || detector instanceof HeartbeatTimeout
+                ? Setting.of(written, at + "." + key)
+                : Setting.of(
+                        written,
+                        at,
+                        "%s, which tolerates %s"
+                                .formatted(
+                                        Kind.name(detector),
+                                        RoundedDurations.about(
+                                                key.equals("suspect") ? suspect() : failure())));
+    }
+
+    /// The name of a setting in messages: the real system's name, if a preset has one.
+    String name(ParsedScenario written, String key) {
+        boolean isTimeout = detector instanceof Session && !key.equals("heartbeat");
+        return written.system()
+                .flatMap(system -> system.nameOf(at + "." + (isTimeout ? "timeout" : key)))
+                .filter(_ -> !isTimeout || key.equals("failure"))
+                .orElse(key);
+    }
+
+    /// The longest silence that never leads to a verdict.
+    ///
+    /// @param key `suspect` or `failure`
+    Duration tolerated(String key) {
+        boolean isFailure = key.equals("failure");
+        return switch (detector) {
+            case Probe probe -> suspect().plus(isFailure ? probe.confirm() : Duration.ZERO);
+            case Session session -> isFailure ? failure() : session.timeout();
+            default -> isFailure ? failure() : suspect();
+        };
+    }
+
+    /// The ways to make the detector tolerate a silence.
+    ///
+    /// @param key `suspect` or `failure`
+    List<Remedy> tolerate(String key, Duration silence) {
+        var more = RoundedDurations.max(silence.minus(tolerated(key)), Duration.ofMillis(1));
+        return switch (detector) {
+            case HeartbeatTimeout timeouts -> List.of(tolerate(timeouts, key, silence));
+            case Session session -> longer("timeout", session.timeout().plus(more));
+            case Probe probe -> tolerate(probe, more);
+            // Its allowance for deviations shrinks as it learns, so the pause must suffice.
+            case PhiAccrual phi ->
+                    longer(
+                            "pause",
+                            RoundedDurations.max(
+                                    phi.pause().plus(more), silence.minus(heartbeat())));
+            case NfdE nfd -> longer("margin", nfd.margin().plus(more));
+            case NfdS nfd -> longer("shift", nfd.shift().plus(more));
+            case MissedHeartbeats missed -> {
+                long extra = Math.ceilDiv(more.toNanos(), heartbeat().toNanos());
+                yield List.of(
+                        missed.window().stream()
+                                .map(window -> Remedy.atLeast(at + ".window", window + extra))
+                                .reduce(
+                                        Remedy.atLeast(at + ".misses", missed.misses() + extra),
+                                        Remedy::and));
+            }
+            case Bertier bertier ->
+                    key.equals("failure")
+                            ? longer("confirm", more.plusNanos(bertier.confirm()))
+                            : List.of(
+                                    Remedy.atLeast(
+                                            at + ".errors", Math.round(2 * bertier.errors() + 1)));
+            default -> List.of();
+        };
+    }
+
+    /// The ways to stop suspecting healthy shards on a slow or lossy network.
+    ///
+    /// @param gap the longest time between two heartbeats that arrive
+    List<Remedy> tolerateNetwork(Duration gap, Duration roundTrip) {
+        if (detector instanceof Probe probe && probe.timeout().compareTo(roundTrip) < 0) {
+            var timeout = RoundedDurations.roundedUp(roundTrip);
+            var period = timeout.multipliedBy(probe.helpers() == 0 ? 1 : 2);
+            boolean overlaps =
+                    probe.pace() == Pace.AFTER_QUESTION && period.compareTo(heartbeat()) > 0;
+            return List.of(
+                    Remedy.atLeast(at + ".timeout", timeout)
+                            .and(
+                                    overlaps
+                                            ? Remedy.atLeast(at + ".heartbeat", period)
+                                            : Remedy.NONE));
+        }
+        return tolerate(
+                "suspect", RoundedDurations.max(gap, tolerated("suspect")).plus(heartbeat()));
+    }
+
+    private List<Remedy> longer(String key, Duration least) {
+        return List.of(Remedy.atLeast(at + "." + key, least));
+    }
+
+    /// Equal timeouts stay equal, and a failure stays as long after a suspicion as it was.
+    private Remedy tolerate(HeartbeatTimeout timeouts, String key, Duration silence) {
+        var between = timeouts.failure().minus(timeouts.suspect());
+        if (key.equals("failure") && !between.isZero()) {
+            return Remedy.atLeast(at + ".failure", silence);
+        }
+        var suspect = Remedy.atLeast(at + ".suspect", silence);
+        var least = RoundedDurations.roundedUp(silence);
+        return timeouts.failure().compareTo(least) >= 0
+                ? suspect
+                : suspect.and(Remedy.atLeast(at + ".failure", least.plus(between)));
+    }
+
+    private List<Remedy> tolerate(Probe probe, Duration more) {
+        boolean waits = probe.pace() == Pace.AFTER_ANSWER;
+        long round = waits ? suspect().toNanos() / probe.misses() : heartbeat().toNanos();
+        var misses =
+                Remedy.atLeast(
+                        at + ".misses", probe.misses() + Math.ceilDiv(more.toNanos(), round));
+        var timeout = probe.timeout().plusNanos(Math.ceilDiv(more.toNanos(), probe.misses()));
+        return waits ? List.of(Remedy.atLeast(at + ".timeout", timeout), misses) : List.of(misses);
+    }
+
+    /// The way to reach a verdict after a shorter silence, if the detector has a plain timeout.
+    ///
+    /// @param key `suspect` or `failure`
+    Stream<Remedy> shorten(String key, Duration silence) {
+        if (!(detector instanceof HeartbeatTimeout) || silence.compareTo(heartbeat()) <= 0) {
+            return Stream.empty();
+        }
+        var suspect =
+                suspect().compareTo(silence) > 0
+                        ? Remedy.atMost(at + ".suspect", silence)
+                        : Remedy.NONE;
+        return Stream.of(
+                key.equals("failure")
+                        ? suspect.and(Remedy.atMost(at + ".failure", silence))
+                        : suspect);
+    }
+}

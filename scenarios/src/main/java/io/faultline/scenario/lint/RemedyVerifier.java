@@ -1,0 +1,129 @@
+package io.faultline.scenario.lint;
+
+import io.faultline.scenario.ParsedScenario;
+import io.faultline.scenario.ScenarioException;
+import io.faultline.scenario.preset.ParameterValue;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// Verifies the fixes that lint rules propose, so that only working fixes are shown.
+///
+/// A proposal is restated in the names that the scenario file uses, applied, and linted again. If
+/// the contradiction remains or a new one appears, its remedy is added. A proposal that makes the
+/// file invalid, or never converges, is dropped.
+final class RemedyVerifier {
+
+    /// A timeout that lengthens its own heartbeat settles in about five rounds.
+    private static final int MAX_ROUNDS = 10;
+
+    private record Proposal(String subject, Remedy remedy) {}
+
+    private final ParsedScenario written;
+    private final Set<String> existing;
+    private final Map<Proposal, Optional<Remedy>> verified = new HashMap<>(); // never iterated
+
+    /// @param found all contradictions of the file
+    RemedyVerifier(ParsedScenario written, List<Contradiction> found) {
+        this.written = written;
+        this.existing = found.stream().map(RemedyVerifier::subject).collect(Collectors.toSet());
+    }
+
+    List<Remedy> of(Contradiction found) {
+        return found.remedies().stream()
+                .map(remedy -> new Proposal(subject(found), remedy))
+                .flatMap(proposal -> verified.computeIfAbsent(proposal, this::verify).stream())
+                .distinct()
+                .toList();
+    }
+
+    /// Identifies a contradiction while its numbers change.
+    private static String subject(Contradiction found) {
+        return found.rule() + " " + found.settings().getFirst().path();
+    }
+
+    private Optional<Remedy> verify(Proposal proposal) {
+        var all = Remedy.NONE;
+        var step = restated(proposal.remedy(), written);
+        for (int round = 0; round < MAX_ROUNDS && step.isPresent(); round++) {
+            all = all.and(step.get());
+            for (var parameter : written.unusedAfter(all.values())) {
+                all = all.and(Remedy.remove(parameter));
+            }
+            var changed = applied(all);
+            if (changed.isEmpty()) {
+                break;
+            }
+            var open =
+                    LintRule.violations(changed.get()).stream()
+                            .filter(found ->
+                                    subject(found).equals(proposal.subject())
+                                            || !existing.contains(subject(found)))
+                            .findFirst();
+            if (open.isEmpty()) {
+                return Optional.of(all);
+            }
+            // Further remedies would raise again what this one lowers.
+            step =
+                    open.get().remedies().stream()
+                            .filter(_ -> !proposal.remedy().lowersAnything())
+                            .flatMap(next -> restated(next, changed.get()).stream())
+                            .findFirst();
+        }
+        return Optional.empty();
+    }
+
+    private Optional<ParsedScenario> applied(Remedy remedy) {
+        try {
+            return Optional.of(written.with(remedy.values()));
+        } catch (ScenarioException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// The same changes, made to the system's settings or the parameters that the model's settings
+    /// come from. Empty if the system has no such configuration.
+    private static Optional<Remedy> restated(Remedy remedy, ParsedScenario written) {
+        var system = written.system();
+        Map<String, ParameterValue> solved = Map.of();
+        var own = Remedy.NONE;
+        for (var change : remedy.changes()) {
+            var path = change.path();
+            if (change.bound().isPresent() && system.filter(it -> it.derives(path)).isPresent()) {
+                var bound = change.bound().get();
+                var solution = system.get().solve(path, bound.value(), bound.isMinimum(), solved);
+                if (solution.isEmpty()) {
+                    return Optional.empty();
+                }
+                solved = solution.get();
+            } else {
+                own =
+                        own.and(
+                                change.value()
+                                        .map(it ->
+                                                Remedy.set(
+                                                        written.parameter(path).orElse(path), it))
+                                        .orElse(Remedy.remove(path)));
+            }
+        }
+        var all = Remedy.NONE;
+        for (var setting : solved.entrySet()) {
+            var name = setting.getKey();
+            all =
+                    all.and(
+                            Remedy.set(
+                                    nameIn(written, name),
+                                    system.get().text(name, setting.getValue())));
+        }
+        return Optional.of(all.and(own)).filter(it -> !it.changes().isEmpty());
+    }
+
+    /// The name of a setting of the system, qualified if a parameter of the scenario hides it.
+    static String nameIn(ParsedScenario written, String name) {
+        return written.systemSetting(name).isPresent() ? name : "protocol.preset." + name;
+    }
+}

@@ -1,0 +1,224 @@
+package io.faultline.scenario.museum;
+
+import io.faultline.model.Kind;
+import io.faultline.report.Result;
+import io.faultline.report.text.Quantity;
+import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckKind;
+import io.faultline.report.verdict.Judgement;
+import io.faultline.scenario.Alteration;
+import io.faultline.scenario.ParsedScenario;
+import io.faultline.scenario.Run;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.explain.Explanation;
+import io.faultline.scenario.explain.Subject;
+import io.faultline.scenario.explain.Trials.Original;
+import io.faultline.scenario.format.SettingLocations;
+import io.faultline.scenario.format.Unbinder;
+import io.faultline.scenario.lint.LintRule;
+
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Renders the Markdown documentation page for a reproduced real-world incident. Runs the failing
+/// and the fixed scenario, and combines the incident's description with the verdicts, the causal
+/// chain and the settings of the fix.
+public record IncidentPage(IncidentReproduction exhibit) {
+
+    private static final int MOST_STEPS = 15;
+    private static final String UNKNOWN = "not stated";
+    private static final Pattern THREAD =
+            Pattern.compile("https://github\\.com/([^/]+/[^/]+)/(?:issues|pull)/(\\d+)");
+
+    /// The page as Markdown.
+    public String text() {
+        var incident = exhibit.incident();
+        var broken = exhibit.with(Map.of());
+        var scenario = broken.scenario();
+        var run = Original.of(scenario, Alteration.NONE);
+        var result = run.run().result();
+        var lines = new ArrayList<String>();
+        lines.add("# " + incident.title());
+        lines.add("");
+        lines.addAll(facts(incident, result));
+        lines.add("");
+        lines.add(incident.told().strip());
+        section("Simulated run", lines);
+        lines.add("`" + exhibit.scenario() + "`: " + scenario.about().orElse("") + ".");
+        block(judgements(result, Answer.VIOLATED), lines);
+        section("Causal chain", lines);
+        block(
+                subject(scenario, result)
+                        .flatMap(subject -> Explanation.of(scenario, run, subject).chain())
+                        .map(chain -> chain.lines(MOST_STEPS))
+                        .orElse(List.of("the violation has no corresponding observation")),
+                lines);
+        section("Fix", lines);
+        lines.add(incident.helped().strip());
+        lines.add("");
+        lines.addAll(settings(broken, incident.settings()));
+        lines.add("");
+        lines.add("Result with these settings, using the same faults and seed:");
+        block(
+                judgements(
+                        Run.of(exhibit.fixed().scenario(), "", "").result(),
+                        Answer.HELD,
+                        Answer.INCONCLUSIVE,
+                        Answer.VIOLATED),
+                lines);
+        incident.advice().ifPresent(advice -> lines.addAll(advice(advice, broken)));
+        section("Simplifications", lines);
+        incident.simplified().forEach(text -> lines.add("- " + text));
+        section("Try it", lines);
+        lines.addAll(commands());
+        return String.join("\n", lines) + "\n";
+    }
+
+    private Optional<Subject> subject(Scenario scenario, Result result) {
+        return exhibit.incident()
+                .explained()
+                .flatMap(kind ->
+                        result.reading().stream()
+                                .filter(entry ->
+                                        entry.time().isAfter(scenario.phases().start())
+                                                && Kind.name(entry.what()).equals(kind))
+                                .findFirst())
+                .flatMap(entry ->
+                        result.verdict().judgements().stream()
+                                .filter(it -> it.name().equals(exhibit.incident().verdict()))
+                                .findFirst()
+                                .map(it ->
+                                        new Subject(
+                                                it.check(),
+                                                "",
+                                                entry.time(),
+                                                OptionalInt.of(entry.index()))))
+                .or(() -> Subject.of(scenario, result));
+    }
+
+    private List<String> facts(Incident incident, Result result) {
+        return List.of(
+                "| | |",
+                "|---|---|",
+                row("System", incident.system()),
+                row("Version", incident.version().orElse(UNKNOWN)),
+                row("Date", incident.date().orElse(UNKNOWN)),
+                row(
+                        "Sources",
+                        incident.sources().stream()
+                                .map(IncidentPage::link)
+                                .collect(Collectors.joining(", "))),
+                row(
+                        "Verdict",
+                        "`%s`, exit code %s"
+                                .formatted(incident.verdict(), result.verdict().exitCode())));
+    }
+
+    static String link(String address) {
+        var thread = THREAD.matcher(address);
+        var text =
+                thread.matches()
+                        ? thread.group(1) + "#" + thread.group(2)
+                        : URI.create(address).getHost().replaceFirst("^www\\.", "");
+        return "[" + text + "](" + address + ")";
+    }
+
+    /// A table of each changed setting with its values in the failing and the fixed scenario.
+    private static List<String> settings(ParsedScenario broken, Map<String, String> changes) {
+        var before = SettingLocations.of(Unbinder.tree(broken.scenario()));
+        return Stream.concat(
+                        Stream.of("| Setting | In the incident | Fixed version |", "|---|---|---|"),
+                        changes.entrySet().stream()
+                                .map(change ->
+                                        row(
+                                                "`" + change.getKey() + "`",
+                                                before.value(change.getKey())
+                                                        .or(() ->
+                                                                before.value(
+                                                                        "params."
+                                                                                + change.getKey()))
+                                                        .map(value -> "`" + value + "`")
+                                                        .orElse("none"),
+                                                "`" + change.getValue() + "`")))
+                .toList();
+    }
+
+    private List<String> advice(Incident.Advice advice, ParsedScenario broken) {
+        var lines = new ArrayList<String>();
+        lines.add("");
+        lines.add(
+                "Given only the failing scenario, `./faultline "
+                        + advice.about(exhibit.scenario())
+                        + "` reports:");
+        block(
+                advice.command().equals("lint")
+                        ? LintRule.checkAll(broken).stream()
+                                .flatMap(found ->
+                                        Stream.of(
+                                                found.consequence() + " [" + found.rule() + "]",
+                                                "    " + found.inequality(),
+                                                "    remedy: " + found.remedy()))
+                                .toList()
+                        : List.of(advice.says()),
+                lines);
+        return lines;
+    }
+
+    private List<String> commands() {
+        return List.of(
+                "| Command | Effect |",
+                "|---|---|",
+                row(
+                        "`./faultline run " + exhibit.scenario() + "`",
+                        "runs the incident and writes an HTML report"),
+                row("`./faultline run " + exhibit.twin() + "`", "runs the fixed version"),
+                row(
+                        "`./faultline scenario show " + exhibit.scenario() + "`",
+                        "prints the scenario file"),
+                row(
+                        "`./faultline search " + exhibit.scenario() + " --seeds 1..100`",
+                        "runs the incident with 100 seeds"));
+    }
+
+    private static List<String> judgements(Result result, Answer... answers) {
+        Function<Judgement, String> line =
+                judgement ->
+                        "%c %s: %s"
+                                .formatted(
+                                        judgement.answer().mark(),
+                                        judgement.name(),
+                                        judgement.remark());
+        return result.verdict().judgements().stream()
+                .filter(judgement -> List.of(answers).contains(judgement.answer()))
+                .filter(judgement -> !judgement.is(CheckKind.TOLERATES))
+                .map(line)
+                .toList();
+    }
+
+    private static void section(String heading, List<String> lines) {
+        lines.add("");
+        lines.add("## " + heading);
+        lines.add("");
+    }
+
+    private static void block(List<String> text, List<String> lines) {
+        if (!lines.getLast().isEmpty()) {
+            lines.add("");
+        }
+        lines.add("```");
+        text.forEach(line -> lines.add(Quantity.inMilliseconds(line)));
+        lines.add("```");
+    }
+
+    private static String row(String... cells) {
+        return "| " + String.join(" | ", cells) + " |";
+    }
+}

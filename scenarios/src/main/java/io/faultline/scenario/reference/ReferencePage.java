@@ -1,0 +1,32 @@
+package io.faultline.scenario.reference;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/// A page of the generated reference manual, printed by `faultline help NAME` and written as
+/// Markdown to `docs/reference`.
+///
+/// @param name the name of the page and of its file
+/// @param about a one-line summary
+/// @param contents generates the sections
+public record ReferencePage(String name, String about, Supplier<List<ReferenceSection>> contents) {
+
+    public List<ReferenceSection> sections() {
+        return contents.get();
+    }
+
+    /// The page as Markdown.
+    public String markdown() {
+        return "# %s\n\n%s. Also available as `faultline help %s`.\n"
+                        .formatted(capitalized(name), capitalized(about), name)
+                + sections().stream()
+                        .map(section -> "\n" + section.markdown())
+                        .collect(Collectors.joining());
+    }
+
+    private static String capitalized(String text) {
+        return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
+    }
+}

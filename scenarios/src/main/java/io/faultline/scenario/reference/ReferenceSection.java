@@ -1,0 +1,81 @@
+package io.faultline.scenario.reference;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/// A section of a generated reference page: a heading, an introduction, and a table of names (such
+/// as settings) with their descriptions.
+///
+/// Texts are minimal Markdown: code spans and links. A cell may have several lines.
+///
+/// @param title the heading
+/// @param path where the names appear in a scenario file, such as `topology.network`; empty if they
+///   are not scenario keys
+/// @param text the introduction; may be empty
+/// @param columns the column headings, with the name first and the description last
+/// @param rows one cell for each column
+public record ReferenceSection(
+        String title, String path, String text, List<String> columns, List<List<String>> rows) {
+
+    public ReferenceSection {
+        columns = List.copyOf(columns);
+        rows = rows.stream().map(List::copyOf).toList();
+        int width = columns.size();
+        if (rows.stream().anyMatch(row -> row.size() != width)) {
+            throw new IllegalArgumentException(
+                    title + " has a row that does not match the columns " + columns);
+        }
+    }
+
+    /// A section whose names are not scenario keys.
+    public ReferenceSection(
+            String title, String text, List<String> columns, List<List<String>> rows) {
+        this(title, "", text, columns, rows);
+    }
+
+    /// A copy with only the given rows.
+    public ReferenceSection with(List<List<String>> some) {
+        return new ReferenceSection(title, path, text, columns, some);
+    }
+
+    /// The link anchor of this section.
+    public String anchor() {
+        return anchor(title);
+    }
+
+    /// The link anchor that GitHub generates for a heading.
+    public static String anchor(String title) {
+        return title.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9 -]", "").replace(' ', '-');
+    }
+
+    String markdown() {
+        var table = new StringBuilder("## " + title + "\n");
+        if (!text.isEmpty()) {
+            table.append('\n').append(escaped(text)).append('\n');
+        }
+        if (!rows.isEmpty()) {
+            table.append('\n').append(row(columns)).append("|---".repeat(columns.size()));
+            table.append("|\n");
+            rows.forEach(row -> table.append(row(row)));
+        }
+        return table.toString();
+    }
+
+    private static String row(List<String> cells) {
+        return cells.stream()
+                        .map(cell -> escaped(cell).replace("|", "\\|").replace("\n", "<br>"))
+                        .map(cell -> cell.isEmpty() ? "| " : "| " + cell + " ")
+                        .collect(Collectors.joining())
+                + "|\n";
+    }
+
+    /// Escapes Markdown's special characters outside code spans.
+    private static String escaped(String text) {
+        var parts = text.split("`", -1);
+        return IntStream.range(0, parts.length)
+                .mapToObj(i -> i % 2 == 1 ? parts[i] : parts[i].replaceAll("[<*]", "\\\\$0"))
+                .collect(Collectors.joining("`"));
+    }
+}

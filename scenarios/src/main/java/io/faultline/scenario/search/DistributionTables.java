@@ -1,0 +1,170 @@
+package io.faultline.scenario.search;
+
+import io.faultline.report.CampaignHtml;
+import io.faultline.report.html.Html;
+import io.faultline.report.metric.Metric;
+import io.faultline.report.metric.Samples;
+import io.faultline.report.text.Quantity;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongToDoubleFunction;
+import java.util.stream.Stream;
+
+/// Renders the metric distribution tables of a search's HTML report: durations pooled over all
+/// runs, and per-run counts that vary between seeds. Each row has a histogram and names the seed
+/// with the maximum.
+///
+/// @param summary the aggregated results of the runs
+record DistributionTables(SearchSummary summary) {
+
+    private static final int BINS = 40;
+
+    /// The ratio between the two ends of the logarithmic time axis.
+    private static final double REACH = 1e4;
+
+    private static final List<String> TIMES = List.of("Median", "p99", "Max");
+    private static final List<String> NUMBERS = List.of("Min", "Median", "Max");
+
+    /// The table row of one metric.
+    ///
+    /// @param texts the cells of the numeric columns
+    /// @param seed the seed of a run with the maximum
+    /// @param counts the histogram bins, in ascending order of value
+    private record Row(String name, List<String> texts, long seed, long[] counts) {}
+
+    void write(Html html) {
+        if (summary.runs() < 2 || summary.isOneRun()) {
+            return; // One run has no distribution.
+        }
+        var drawn = new ArrayList<Row>();
+        var others = new ArrayList<Row>();
+        var numbers = new ArrayList<Row>();
+        var axis = axis();
+        summary.measurements()
+                .forEach((name, found) -> {
+                    var spread = Optional.ofNullable(summary.spreads().get(name));
+                    if (found instanceof Samples samples) {
+                        spread.filter(it -> it.most() > 0)
+                                .map(it -> times(name, samples, it, axis))
+                                .ifPresent((isDrawn(name) ? drawn : others)::add);
+                    } else {
+                        spread.filter(MetricDistribution::isVaried)
+                                .map(it -> numbers(name, it))
+                                .ifPresent(numbers::add);
+                    }
+                });
+        if (drawn.size() + others.size() + numbers.size() == 0) {
+            return;
+        }
+        CampaignHtml.section("Distributions over " + Quantity.count(summary.runs(), "run"), html);
+        if (drawn.size() + others.size() > 0) {
+            html.raw("<div class=\"card\">");
+            times(drawn, others, html);
+            html.element(
+                    "p",
+                    "Samples are pooled across runs. The histograms share one logarithmic axis, up"
+                            + " to "
+                            + Quantity.time(axis)
+                            + ".");
+            html.raw("</div>\n");
+        }
+        if (!numbers.isEmpty()) {
+            html.raw("<div class=\"card\">");
+            table("Per run", NUMBERS, numbers, html);
+            html.element("p", "Metrics with the same value in every run are omitted.");
+            html.raw("</div>\n");
+        }
+        CampaignHtml.meanings(
+                Stream.of(drawn, others, numbers).flatMap(List::stream).map(Row::name).toList(),
+                html);
+    }
+
+    private static void times(List<Row> drawn, List<Row> others, Html html) {
+        if (!drawn.isEmpty()) {
+            table("Duration", TIMES, drawn, html);
+        }
+        if (!others.isEmpty()) {
+            html.raw("<details" + (drawn.isEmpty() ? " open" : "") + "><summary>");
+            html.text(Quantity.count(others.size(), "more duration"));
+            html.raw("</summary>");
+            table("Duration", TIMES, others, html);
+            html.raw("</details>\n");
+        }
+    }
+
+    private static boolean isDrawn(String name) {
+        return Metric.all().stream()
+                .filter(metric -> metric.key().equals(name))
+                .allMatch(metric -> metric.isLatency() && metric.isDrawn());
+    }
+
+    /// The longest duration of any metric, which ends the shared axis.
+    private long axis() {
+        return summary.measurements().values().stream()
+                .filter(found -> found instanceof Samples samples && !samples.isEmpty())
+                .mapToLong(found -> ((Samples) found).percentile(100))
+                .max()
+                .orElse(0);
+    }
+
+    private static Row times(String name, Samples samples, MetricDistribution spread, long axis) {
+        return new Row(
+                name,
+                List.of(
+                        Quantity.time(samples.percentile(50)),
+                        Quantity.time(samples.percentile(99)),
+                        Quantity.time(spread.most())),
+                spread.seed(),
+                bins(samples, value -> 1 + Math.log(value / (double) axis) / Math.log(REACH)));
+    }
+
+    private static Row numbers(String name, MetricDistribution spread) {
+        var values = spread.values();
+        long low = values.percentile(0);
+        double width = spread.most() - low;
+        return new Row(
+                name,
+                List.of(
+                        spread.text(low),
+                        spread.text(values.percentile(50)),
+                        spread.text(spread.most())),
+                spread.seed(),
+                bins(values, value -> (value - low) / width));
+    }
+
+    /// @param place maps a value to its position on the axis, from 0 to 1
+    private static long[] bins(Samples samples, LongToDoubleFunction place) {
+        long[] bins = new long[BINS];
+        samples.counts()
+                .forEach((value, count) -> {
+                    int bin = (int) (place.applyAsDouble(value) * BINS);
+                    bins[Math.clamp(bin, 0, BINS - 1)] += count;
+                });
+        return bins;
+    }
+
+    private static void table(String what, List<String> columns, List<Row> rows, Html html) {
+        html.raw("<div class=\"scroll\"><table class=\"numbers spreads\"><thead><tr>");
+        html.element("th", what);
+        for (var column : columns) {
+            html.raw("<th class=\"number\">" + column + "</th>");
+        }
+        html.raw(
+                "<th class=\"number\">Seed of max</th><th>Distribution</th></tr></thead><tbody>\n");
+        for (var row : rows) {
+            html.raw("<tr><td>");
+            html.element("code", row.name());
+            html.raw("</td>");
+            for (int i = 0; i < columns.size(); i++) {
+                html.number(columns.get(i), row.texts().get(i));
+            }
+            html.number("Seed of max", Long.toString(row.seed()));
+            html.raw("<td>");
+            CampaignHtml.distribution(row.counts(), html);
+            html.raw("</td></tr>\n");
+        }
+        html.raw("</tbody></table></div>\n");
+    }
+}

@@ -1,0 +1,191 @@
+package io.faultline.scenario.search;
+
+import io.faultline.model.RecordCopier;
+import io.faultline.report.HtmlReport;
+import io.faultline.report.WholeFile;
+import io.faultline.scenario.Run;
+import io.faultline.scenario.campaign.Campaign;
+import io.faultline.scenario.campaign.RunRecord;
+import io.faultline.scenario.program.CacheEntry;
+import io.faultline.scenario.program.InputCopies;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/// Writes an HTML report with a timeline for the first failing run of each signature in a search,
+/// under `failures/seed-N`. A report is written as soon as its run finishes, so the run need not be
+/// repeated.
+///
+/// The final set does not depend on the order in which runs finish: it covers the ten signatures
+/// with the lowest first seeds. Any run in that set already qualified when it finished.
+public final class FirstFailureReports {
+
+    static final String FOLDER = "failures";
+
+    private static final int MOST = 10;
+    private static final String SEED = "seed-";
+    private static final String PAGE = "report.html";
+
+    /// The files and directories that a failure may have.
+    private static final List<String> WRITTEN =
+            List.of(
+                    PAGE,
+                    GuidedScenarios.NAME,
+                    InputCopies.DIRECTORY,
+                    "inputs.json",
+                    "scenario.resolved.yaml",
+                    "result.json",
+                    "events.ndjson",
+                    "events.ndjson.gz",
+                    "detector.csv",
+                    "junit.xml",
+                    "repro.txt",
+                    "error.txt",
+                    "hist",
+                    "hosts");
+
+    private final Path folder;
+    private final Writer writer;
+    private final Map<String, Long> first = new HashMap<>(); // its order does not matter
+
+    /// Writes a run into its directory.
+    @FunctionalInterface
+    public interface Writer {
+        void write(RunRecord record, Run run, Path directory) throws IOException;
+    }
+
+    /// Writes only the HTML reports.
+    ///
+    /// @param folder the search's output directory
+    /// @param version the Faultline version
+    public FirstFailureReports(Path folder, String version) {
+        this(
+                folder,
+                (_, run, place) ->
+                        new HtmlReport()
+                                .write(RecordCopier.in(run.result(), "version", version), place));
+    }
+
+    /// @param folder the search's output directory
+    public FirstFailureReports(Path folder, Writer writer) {
+        this.folder = folder;
+        this.writer = writer;
+    }
+
+    /// The directory of a seed.
+    ///
+    /// @param folder the search's output directory
+    public static Path directory(Path folder, long seed) {
+        return folder.resolve(FOLDER).resolve(SEED + seed);
+    }
+
+    /// The path of a seed's report, relative to the search's output directory.
+    static String page(long seed) {
+        return FOLDER + "/" + SEED + seed + "/" + PAGE;
+    }
+
+    /// Writes a run's report if the run may be among the first failures.
+    public void look(RunRecord record, Run run) {
+        if (record.signature().isClean() || !isFirst(record)) {
+            return;
+        }
+        try {
+            writer.write(record, run, Files.createDirectories(directory(folder, record.seed())));
+        } catch (IOException | UncheckedIOException _) {
+            // The search continues without it. If the directory is unwritable, saving the results
+            // fails.
+        }
+    }
+
+    private synchronized boolean isFirst(RunRecord record) {
+        var signature = record.signature().text();
+        long seed = record.seed();
+        boolean isFirst =
+                seed < first.getOrDefault(signature, Long.MAX_VALUE)
+                        && first.values().stream().filter(other -> other < seed).count() < MOST;
+        if (isFirst) {
+            first.put(signature, seed);
+        }
+        return isFirst;
+    }
+
+    /// Copies the reports of a search that is being merged into another.
+    ///
+    /// @param from the directory of the source search
+    /// @param to the directory of the merged search
+    public static void copy(Path from, Path to) throws IOException {
+        for (var place : places(from)) {
+            var page = place.resolve(PAGE);
+            if (Files.exists(page)) {
+                var copy = to.resolve(from.relativize(page));
+                Files.createDirectories(copy.getParent());
+                WholeFile.write(copy, Files.readString(page));
+            }
+        }
+    }
+
+    /// Deletes the reports that are not in the final set. An interrupted search keeps all reports,
+    /// because it may have announced a failure that it has not yet counted.
+    public void keep(SearchReport report) throws IOException {
+        if (report.ending() == Campaign.Ending.INTERRUPTED) {
+            return;
+        }
+        delete(folder, seeds(report).stream().map(seed -> SEED + seed).collect(Collectors.toSet()));
+    }
+
+    /// The seeds whose reports are kept.
+    public static List<Long> seeds(SearchReport report) {
+        return report.summary().groups().values().stream()
+                .map(SearchSummary.Group::seed)
+                .sorted()
+                .limit(MOST)
+                .toList();
+    }
+
+    /// Deletes the reports of an earlier search, leaving unrelated files in place.
+    public static void delete(Path folder) throws IOException {
+        delete(folder, Set.of());
+    }
+
+    private static void delete(Path folder, Set<String> kept) throws IOException {
+        for (var place : places(folder)) {
+            if (!kept.contains(place.getFileName().toString())) {
+                for (var name : WRITTEN) {
+                    CacheEntry.delete(place.resolve(name));
+                }
+                deleteIfEmpty(place);
+            }
+        }
+        if (Files.isDirectory(folder.resolve(FOLDER))) {
+            deleteIfEmpty(folder.resolve(FOLDER));
+        }
+    }
+
+    private static Set<Path> places(Path folder) throws IOException {
+        var places = new TreeSet<Path>();
+        if (Files.isDirectory(folder.resolve(FOLDER))) {
+            try (var found = Files.newDirectoryStream(folder.resolve(FOLDER), SEED + "*")) {
+                found.forEach(places::add);
+            }
+        }
+        return places;
+    }
+
+    private static void deleteIfEmpty(Path folder) throws IOException {
+        boolean isEmpty;
+        try (var found = Files.newDirectoryStream(folder)) {
+            isEmpty = !found.iterator().hasNext();
+        }
+        if (isEmpty) {
+            Files.delete(folder);
+        }
+    }
+}

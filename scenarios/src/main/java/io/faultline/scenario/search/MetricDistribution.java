@@ -1,0 +1,75 @@
+package io.faultline.scenario.search;
+
+import io.faultline.report.chart.ValueUnit;
+import io.faultline.report.metric.Frequency;
+import io.faultline.report.metric.Measurement;
+import io.faultline.report.metric.Most;
+import io.faultline.report.metric.Ratio;
+import io.faultline.report.metric.Samples;
+import io.faultline.report.metric.Tally;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/// The distribution of one metric across the runs of a search. Each run contributes one value: its
+/// longest duration, or its count, ratio or rate.
+///
+/// @param scale whether the values are durations, fractions or plain numbers
+/// @param values the values of all runs
+/// @param most the maximum value
+/// @param seed the lowest seed of a run with the maximum value
+record MetricDistribution(ValueUnit scale, Samples values, long most, long seed) {
+
+    /// The fixed-point factor: fractions and plain numbers are stored in millionths.
+    private static final double PARTS = 1e6;
+
+    /// The distribution of a single run; empty if the run measured nothing.
+    static Optional<MetricDistribution> of(long seed, Measurement found) {
+        if (found.isEmpty()) {
+            return Optional.empty();
+        }
+        long value =
+                switch (found) {
+                    case Samples samples -> samples.percentile(100);
+                    case Tally(long count) -> Math.round(PARTS * count);
+                    case Most(long number) -> Math.round(PARTS * number);
+                    case Ratio(long hits, long of) -> Math.round(PARTS * hits / of);
+                    case Frequency(long count, long micros) ->
+                            Math.round(PARTS * 1e6 * count / micros);
+                };
+        return Optional.of(new MetricDistribution(scale(found), Samples.of(value), value, seed));
+    }
+
+    static ValueUnit scale(Measurement found) {
+        return switch (found) {
+            case Samples _ -> ValueUnit.TIME;
+            case Ratio _ -> ValueUnit.SHARE;
+            case Tally _, Most _, Frequency _ -> ValueUnit.NUMBER;
+        };
+    }
+
+    /// Merges distributions; the result does not depend on their order.
+    static MetricDistribution merge(List<MetricDistribution> parts) {
+        var first =
+                parts.stream()
+                        .min(
+                                Comparator.comparingLong((MetricDistribution it) -> -it.most)
+                                        .thenComparing(MetricDistribution::seed))
+                        .orElseThrow();
+        var all =
+                (Samples)
+                        Measurement.merge(parts.stream().map(MetricDistribution::values).toList());
+        return new MetricDistribution(first.scale, all, first.most, first.seed);
+    }
+
+    /// Whether the seed makes a difference.
+    boolean isVaried() {
+        return values.percentile(0) < most;
+    }
+
+    /// Formats a value for display.
+    String text(long value) {
+        return scale.text(scale == ValueUnit.TIME ? value : value / PARTS);
+    }
+}

@@ -1,0 +1,38 @@
+package io.faultline.scenario.search;
+
+import io.faultline.scenario.campaign.RunRecord;
+
+import java.util.List;
+
+/// The new behaviour that one run of a search found: a failure signature, or overlaps of a fault
+/// with a recovery phase, that no earlier run had. Used to report whether more seeds still find
+/// more.
+///
+/// @param runs the number of runs counted so far, including this one
+/// @param seed the run's seed
+/// @param signature the failure signature if it is new; otherwise empty
+/// @param meetings the pairs of fault kind and recovery phase that overlapped for the first time,
+///   such as `crash and rebalancing`
+public record SearchDiscovery(long runs, long seed, String signature, List<String> meetings) {
+
+    public SearchDiscovery {
+        meetings = List.copyOf(meetings);
+    }
+
+    /// Compares a run with the earlier runs.
+    ///
+    /// @param before the summary of the earlier runs
+    static SearchDiscovery of(RunRecord run, SearchSummary before) {
+        var signature = run.signature();
+        boolean isNew = !signature.isClean() && !before.groups().containsKey(signature.text());
+        return new SearchDiscovery(
+                before.runs() + 1,
+                run.seed(),
+                isNew ? signature.text() : "",
+                run.coverage().newTo(before.coverage()));
+    }
+
+    boolean isNothing() {
+        return signature.isEmpty() && meetings.isEmpty();
+    }
+}

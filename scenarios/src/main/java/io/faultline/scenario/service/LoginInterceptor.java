@@ -1,0 +1,39 @@
+package io.faultline.scenario.service;
+
+import java.util.Optional;
+
+/// Intercepts the login handshake of a client connection to a real database server, so that any
+/// user, password and database name is accepted. An implementation parses one wire protocol, and
+/// either rewrites the credentials or asks for the user or database to be created first.
+@FunctionalInterface
+interface LoginInterceptor {
+    /// Forwards all bytes unchanged.
+    LoginInterceptor UNCHANGED = received -> Optional.of(Step.last(received));
+
+    /// Processes the next message.
+    ///
+    /// @param received the client's bytes that no earlier step has consumed
+    /// @return empty if the bytes do not contain a complete message yet
+    Optional<Step> next(byte[] received);
+
+    /// The handling of one client message.
+    ///
+    /// @param forwarded the bytes that the server reads instead of the message
+    /// @param provision a user or database to create before the server reads those bytes
+    /// @param isLast whether all later bytes pass without inspection
+    record Step(int consumed, byte[] forwarded, Optional<Provision> provision, boolean isLast) {
+        static Step last(byte[] received) {
+            return new Step(received.length, received, Optional.empty(), true);
+        }
+    }
+
+    /// Creates a user or database, in a separate administrator session.
+    interface Provision {
+        /// All client messages of the session, including the one that ends it.
+        byte[] request();
+
+        /// @param response everything that the server sent in the session
+        /// @return if the session failed, the error to send to the client before disconnecting it
+        Optional<byte[]> refusal(byte[] response);
+    }
+}

@@ -1,0 +1,39 @@
+package io.faultline.scenario.service;
+
+import io.faultline.report.text.ShellWords;
+
+import java.nio.file.Path;
+
+/// An installed build of a native server, such as PostgreSQL or Redis, on the real machine.
+///
+/// @param executable the server's executable, with links in its directory resolved
+/// @param product such as `PostgreSQL` or `Valkey`
+public record ServerInstallation(Path executable, String product, String version) {
+    /// The installation's root directory, which holds its programs, libraries and data files.
+    public Path home() {
+        var directory = executable.getParent();
+        boolean isBin = directory.endsWith("bin") || directory.endsWith("sbin");
+        return isBin && (directory.getNameCount() > 2 || directory.startsWith("/usr"))
+                ? directory.getParent()
+                : directory;
+    }
+
+    /// Whether the version equals, or starts with, the given components, such as `17` or `8.0`.
+    public boolean is(String wanted) {
+        return (version + ".").startsWith(wanted + ".");
+    }
+
+    int major() {
+        return Integer.parseInt(version.substring(0, version.indexOf('.')));
+    }
+
+    /// The path of another executable of this installation, quoted for a shell.
+    String tool(String name) {
+        return ShellWords.quoted(executable.resolveSibling(name).toString());
+    }
+
+    @Override
+    public String toString() {
+        return product + " " + version;
+    }
+}

@@ -1,0 +1,331 @@
+package io.faultline.scenario.store;
+
+import io.faultline.report.WholeFile;
+import io.faultline.report.program.PassingRuns;
+import io.faultline.report.text.ShellWords;
+import io.faultline.scenario.ScenarioPathRewriter;
+import io.faultline.scenario.campaign.DirectoryLock;
+import io.faultline.scenario.campaign.Fields;
+import io.faultline.scenario.campaign.LatencyLog;
+import io.faultline.scenario.campaign.PlanNormalizer;
+import io.faultline.scenario.campaign.RunLog;
+import io.faultline.scenario.campaign.VersionStamp;
+import io.faultline.scenario.search.FirstFailureReports;
+import io.faultline.scenario.search.SearchPage;
+import io.faultline.scenario.search.SearchReport;
+import io.faultline.scenario.search.Shrinks;
+import io.faultline.scenario.sweep.SweepPage;
+import io.faultline.scenario.sweep.SweepReport;
+
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The output directory of a campaign (a search, sweep or tuning): the plan, `runs.ndjson` with one
+/// record per run, and the reports. Starts and resumes campaigns under a directory lock.
+/// `docs/reference/files.md` describes the files.
+///
+/// Run records are appended; every other file is written atomically. The results file that records
+/// how the campaign ended is written last.
+///
+/// @param path the directory
+/// @param kind the type of campaign
+public record CampaignDirectory(Path path, Kind kind) {
+
+    static final String RUNS = "runs.ndjson";
+
+    /// The type of a campaign, with the names of its files.
+    public enum Kind {
+        SEARCH(
+                "scenario.resolved.yaml",
+                "summary.json",
+                "summary.txt",
+                LatencyLog.NAME,
+                SearchPage.NAME),
+        SWEEP(
+                "plan.ndjson",
+                "sweep.json",
+                "runs.csv",
+                "cells.csv",
+                "samples.csv",
+                LatencyLog.NAME,
+                SweepPage.NAME),
+        TUNE("plan.ndjson", "tune.json", "tuned.yaml", "tune.html");
+
+        private final String plan;
+        private final String results;
+        private final List<String> further;
+
+        /// @param plan the file that specifies the runs
+        /// @param results the file that records how the campaign ended
+        /// @param further the other report files
+        Kind(String plan, String results, String... further) {
+            this.plan = plan;
+            this.results = results;
+            this.further = List.of(further);
+        }
+
+        String plan() {
+            return plan;
+        }
+
+        private String inFull(String text) {
+            return this == SEARCH ? PlanNormalizer.ofRuns(text) : PlanNormalizer.ofSweep(text);
+        }
+
+        /// Describes the first difference between a stored plan and a requested one.
+        private String difference(String there, String here) {
+            var theirs = sortedOut(there);
+            var ours = sortedOut(here);
+            int i = 0;
+            while (i < Math.min(theirs.size(), ours.size()) && theirs.get(i).equals(ours.get(i))) {
+                i++;
+            }
+            return this == SEARCH
+                    ? "stored '%s', requested '%s'".formatted(line(theirs, i), line(ours, i))
+                    : "see line %s of %s".formatted(i + 1, plan);
+        }
+
+        /// The lines of a plan, with the name first because it is the most informative.
+        private static List<String> sortedOut(String text) {
+            return Stream.concat(
+                            text.lines().filter(line -> line.startsWith("name: ")).limit(1),
+                            text.lines())
+                    .toList();
+        }
+
+        private static String line(List<String> lines, int i) {
+            return i < lines.size() ? lines.get(i).replaceFirst("^# ", "").strip() : "";
+        }
+
+        /// The noun for this type in messages.
+        String noun() {
+            return this == TUNE ? "tuning" : toString();
+        }
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /// The file that records how the campaign ended.
+    public Path results() {
+        return path.resolve(kind.results);
+    }
+
+    /// The campaign's HTML report.
+    public Path page() {
+        return path.resolve(kind.further.getLast());
+    }
+
+    /// Begins a campaign, discarding the runs of a finished one in the same directory.
+    ///
+    /// @param plan everything that the runs depend on, except their seeds
+    /// @throws IllegalArgumentException if the directory holds an unfinished campaign, or the
+    ///   results of a single run
+    /// @throws FolderLock.InUse if another command is using the directory
+    public RunLog begin(String plan) throws IOException {
+        return alone(() -> {
+            discard();
+            write(kind.plan, ScenarioPathRewriter.into(path, plan));
+            return RunLog.open(path.resolve(RUNS));
+        });
+    }
+
+    /// Opens a run log that holds the directory's lock. The lock is acquired before the log is
+    /// opened.
+    private RunLog alone(Opening log) throws IOException {
+        var lock = DirectoryLock.of(path);
+        try {
+            return log.open().with(lock);
+        } catch (IOException | RuntimeException e) {
+            lock.close();
+            throw e;
+        }
+    }
+
+    @FunctionalInterface
+    private interface Opening {
+        RunLog open() throws IOException;
+    }
+
+    /// Deletes the files of a finished campaign.
+    private void discard() throws IOException {
+        if (Files.exists(path.resolve(Recorded.RESULT))) {
+            throw new IllegalArgumentException(
+                    path
+                            + " contains the results of a single run; choose another directory with"
+                            + " --out");
+        }
+        var runs = path.resolve(RUNS);
+        if (Files.exists(runs) && Files.size(runs) > 0) {
+            if (!isOver()) {
+                throw new IllegalArgumentException(
+                        "%s contains an unfinished %s; %s"
+                                .formatted(path, kind.noun(), whatToDo()));
+            }
+            Files.delete(results());
+            for (var name : kind.further) {
+                Files.deleteIfExists(path.resolve(name));
+            }
+            Shrinks.delete(path);
+            FirstFailureReports.delete(path);
+            Files.delete(runs);
+        }
+    }
+
+    /// Resumes a campaign, and deletes its results file because it is unfinished again.
+    ///
+    /// @param plan the plan with which the campaign was begun
+    /// @throws IllegalArgumentException if there is no campaign, or it has a different plan
+    /// @throws FolderLock.InUse if another command is using the directory
+    public RunLog resume(String plan) throws IOException {
+        check(plan);
+        return alone(() -> {
+            check(plan);
+            RunLog.dropProvisional(path.resolve(RUNS));
+            var log = RunLog.open(path.resolve(RUNS));
+            Files.deleteIfExists(results());
+            add(VersionStamp.in(plan));
+            return log;
+        });
+    }
+
+    /// Opens the runs of a campaign, to merge them into another one.
+    ///
+    /// @param plan the plan with which the campaign was begun
+    /// @throws IllegalArgumentException if there is no campaign, or it has a different plan
+    public RunLog open(String plan) throws IOException {
+        check(plan);
+        return RunLog.open(path.resolve(RUNS));
+    }
+
+    /// The versions of Faultline that executed the runs.
+    public VersionStamp madeBy() throws IOException {
+        return Files.exists(path.resolve(kind.plan))
+                ? VersionStamp.in(plan())
+                : new VersionStamp(List.of());
+    }
+
+    /// Records that other versions of Faultline have contributed runs.
+    public void add(VersionStamp others) throws IOException {
+        var all = madeBy().and(others);
+        if (!all.equals(madeBy())) {
+            write(kind.plan, all.into(plan()));
+        }
+    }
+
+    private String plan() throws IOException {
+        return new String(Files.readAllBytes(path.resolve(kind.plan)), StandardCharsets.UTF_8);
+    }
+
+    /// @throws IllegalArgumentException if there is no campaign, or one with another plan
+    public void check(String plan) throws IOException {
+        if (!Files.exists(path.resolve(kind.plan)) || !Files.exists(path.resolve(RUNS))) {
+            throw new IllegalArgumentException("no " + kind.noun() + " found in " + path);
+        }
+        var there = ScenarioPathRewriter.outOf(path, VersionStamp.without(plan()));
+        var here = VersionStamp.without(plan);
+        if (!there.equals(here)) {
+            var then = kind.inFull(there);
+            var now = kind.inFull(here);
+            if (!then.equals(now)) {
+                throw new IllegalArgumentException(
+                        "the %s in %s has different settings: %s"
+                                .formatted(kind.noun(), path, kind.difference(then, now)));
+            }
+        }
+    }
+
+    /// Writes the reports of a search.
+    public void write(SearchReport report) throws IOException {
+        Shrinks.write(report, path);
+        write("summary.txt", report.text());
+        write(LatencyLog.NAME, report.latencies()::write);
+        write(SearchPage.NAME, new SearchPage(report, Optional.of(path), Optional.empty()).html());
+        write(kind.results, report.json());
+    }
+
+    /// Writes the reports of a sweep.
+    ///
+    /// @param samples whether every sample of every run is also written
+    public void write(SweepReport report, boolean samples) throws IOException {
+        write("runs.csv", report.tables()::writeRuns);
+        write("cells.csv", report.tables()::writeCells);
+        if (samples) {
+            write(LatencyLog.NAME, report.latencies()::write);
+            write("samples.csv", report.tables()::writeSamples);
+        }
+        write(SweepPage.NAME, report.page(Optional.empty()));
+        write(kind.results, report::writeJson);
+    }
+
+    /// The passing runs of a search; none if the path is neither its directory, nor one of its
+    /// failures or shrunk failures, nor a file of these.
+    public static PassingRuns passingRunsAround(Path path) throws IOException {
+        var passing = new PassingRuns();
+        var whole = path.toAbsolutePath().normalize();
+        var directory = Files.isDirectory(whole) ? whole : whole.getParent();
+        var search =
+                Stream.of(directory, directory.resolve("../..").normalize())
+                        .filter(it -> isOne(it) && Files.exists(it.resolve(Kind.SEARCH.plan)))
+                        .findFirst();
+        if (search.isPresent()) {
+            RunLog.forEach(
+                    search.get().resolve(RUNS),
+                    run ->
+                            run.log()
+                                    .filter(_ -> run.signature().isClean())
+                                    .ifPresent(it -> passing.add(it.templates())));
+        }
+        return passing;
+    }
+
+    /// Whether a directory contains the runs of a campaign.
+    public static boolean isOne(Path folder) {
+        return Files.exists(folder.resolve(RUNS));
+    }
+
+    /// Writes a file durably, replacing any existing one.
+    public void write(String name, WholeFile.Content content) throws IOException {
+        WholeFile.writeDurably(path.resolve(name), content);
+    }
+
+    private void write(String name, String text) throws IOException {
+        write(name, out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private boolean isOver() throws IOException {
+        for (var other : Kind.values()) {
+            var sign = other.plan.equals(kind.plan) ? other.results : other.plan;
+            if (other != kind && Files.exists(path.resolve(sign))) {
+                throw new IllegalArgumentException(
+                        path
+                                + " already contains a "
+                                + other.noun()
+                                + "; choose another directory with --out");
+            }
+        }
+        try {
+            return Files.exists(results())
+                    && !Fields.read(Files.readString(results()))
+                            .text("ended")
+                            .equals("interrupted");
+        } catch (IllegalArgumentException | CharacterCodingException e) {
+            throw new IllegalArgumentException(
+                    results() + " is corrupt, so the campaign may be unfinished; " + whatToDo(), e);
+        }
+    }
+
+    private String whatToDo() {
+        return "continue with --resume %s, or choose another directory with --out"
+                .formatted(ShellWords.quoted(path.toString()));
+    }
+}

@@ -1,0 +1,80 @@
+package io.faultline.scenario.store;
+
+import io.faultline.report.WholeFile;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/// Periodically rewrites the HTML report of a search or sweep that is still running, on a
+/// background thread. The interval adapts so that writing uses at most 1% of one core. A campaign
+/// that ends within the first interval gets no interim report.
+public final class InterimReportWriter implements AutoCloseable {
+
+    /// The minimum interval between writes.
+    private static final Duration PAUSE = Duration.ofSeconds(2);
+
+    private static final int SHARE = 100;
+
+    private final Path file;
+    private final Supplier<String> page;
+    private final Runnable first;
+    private final CountDownLatch over = new CountDownLatch(1);
+    private final Thread writer;
+
+    /// @param file the report, which is replaced atomically
+    /// @param page renders the current report
+    /// @param first runs after the first write
+    public InterimReportWriter(Path file, Supplier<String> page, Runnable first) {
+        this(file, page, first, PAUSE);
+    }
+
+    InterimReportWriter(Path file, Supplier<String> page, Runnable first, Duration pause) {
+        this.file = file;
+        this.page = page;
+        this.first = first;
+        this.writer = Thread.ofPlatform().daemon().name("draft").start(() -> write(pause));
+    }
+
+    private void write(Duration least) {
+        long pause = least.toNanos();
+        boolean isFirst = true;
+        try {
+            while (!over.await(pause, TimeUnit.NANOSECONDS)) {
+                long start = System.nanoTime();
+                WholeFile.write(file, page.get());
+                if (isFirst) {
+                    // The first write is slow because its code is cold, so it sets no interval.
+                    first.run();
+                    isFirst = false;
+                } else {
+                    pause = Math.max(least.toNanos(), SHARE * (System.nanoTime() - start));
+                }
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        } catch (IOException _) {
+            // The campaign continues. If the directory is unwritable, saving the results fails.
+        }
+    }
+
+    /// Stops the writer thread and waits for it to end.
+    @Override
+    public void close() {
+        over.countDown();
+        boolean called = false;
+        while (writer.isAlive()) {
+            try {
+                writer.join();
+            } catch (InterruptedException _) {
+                called = true;
+            }
+        }
+        if (called) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,156 @@
+package io.faultline.scenario.tune;
+
+import io.faultline.scenario.compare.ComparedMetric;
+import io.faultline.scenario.compare.PairedDifference;
+
+import org.apache.commons.math3.distribution.TDistribution;
+
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// A candidate in `tune` that meets the goals and has been run with all seeds. Serves as the
+/// benchmark for pruning: a partly run candidate is dropped as soon as this one would be chosen
+/// over it.
+///
+/// Counts can only grow with further seeds, so the decision is often certain: a candidate with one
+/// false failure so far cannot beat one that had none with all seeds. Otherwise pruning requires a
+/// significant difference between runs with the same seeds.
+///
+/// @param settings the fully run candidate
+/// @param today the current settings
+/// @param costs the objectives to optimise
+/// @param goals the constraints to meet
+record Incumbent(
+        TuningCandidate settings,
+        TuningCandidate today,
+        List<TuningObjective> costs,
+        List<TuningGoal> goals) {
+
+    /// The significance level; strict, because many comparisons are made.
+    private static final double CHANCE = 0.01;
+
+    private static final int FEW = 3;
+
+    /// How another candidate's cost will compare with this one's after all seeds have run.
+    private enum Outlook {
+        MORE,
+        /// Certainly at least as high.
+        NO_LESS,
+        /// At least as high so far.
+        PERHAPS_NO_LESS,
+        PERHAPS_LESS
+    }
+
+    /// The sum of the failures and counted costs of each run, by seed.
+    Map<Long, Double> counted() {
+        var all = settings.bySeed(ComparedMetric.FAILING);
+        costs.stream()
+                .filter(cost -> !cost.most() && settings.isCounted(cost.figure()))
+                .forEach(cost ->
+                        settings.bySeed(cost.figure())
+                                .forEach((seed, count) -> all.merge(seed, count, Double::sum)));
+        return all;
+    }
+
+    /// The reason why another candidate cannot be chosen; empty if it still can.
+    Optional<String> beats(TuningCandidate other) {
+        var failing =
+                ofCounts(
+                        settings.values(ComparedMetric.FAILING),
+                        other.values(ComparedMetric.FAILING));
+        if (failing == Outlook.MORE) {
+            return reason("more runs fail than with ");
+        }
+        if (failing != Outlook.NO_LESS) {
+            return Optional.empty();
+        }
+        var outlooks = EnumSet.noneOf(Outlook.class);
+        costs.forEach(cost -> outlooks.add(outlook(cost, other)));
+        if (outlooks.contains(Outlook.PERHAPS_LESS)) {
+            return Optional.empty();
+        }
+        if (outlooks.contains(Outlook.MORE)) {
+            return reason("it costs more than ");
+        }
+        return outlooks.contains(Outlook.PERHAPS_NO_LESS) || !isPreferredTo(other)
+                ? Optional.empty()
+                : reason("it costs no less than ");
+    }
+
+    private Optional<String> reason(String why) {
+        return Optional.of(why + settings.cell().words());
+    }
+
+    private Outlook outlook(TuningObjective cost, TuningCandidate other) {
+        var figure = cost.figure();
+        if (!cost.most() && other.isCounted(figure)) {
+            var outlook = ofCounts(settings.values(figure), other.values(figure));
+            if (outlook != Outlook.PERHAPS_LESS) {
+                return outlook;
+            }
+        }
+        var pairs = settings.pairs(other, figure);
+        var difference = new PairedDifference(figure, pairs[0], pairs[1]);
+        double more = cost.most() ? -difference.change() : difference.change();
+        if (!(more >= 0)) {
+            return Outlook.PERHAPS_LESS;
+        }
+        return difference.chance() < CHANCE ? Outlook.MORE : Outlook.PERHAPS_NO_LESS;
+    }
+
+    /// Compares counts: the other candidate's count so far is a lower bound of its final count.
+    private static Outlook ofCounts(double[] all, double[] soFar) {
+        double sum = Arrays.stream(all).sum();
+        double least = Arrays.stream(soFar).sum();
+        return least > sum ? Outlook.MORE : least == sum ? Outlook.NO_LESS : Outlook.PERHAPS_LESS;
+    }
+
+    /// Whether this candidate wins a tie on cost: it changes fewer settings, or equally many and is
+    /// significantly closer to the goals.
+    private boolean isPreferredTo(TuningCandidate other) {
+        long more = other.changed(today) - settings.changed(today);
+        return more > 0
+                || more == 0
+                        && !goals.isEmpty()
+                        && goals.stream().allMatch(it -> isCloser(it, other));
+    }
+
+    /// Whether the prediction interval for one more run puts the other candidate further from a
+    /// goal's bound.
+    private boolean isCloser(TuningGoal goal, TuningCandidate other) {
+        var margin = goal.margin();
+        var pairs = settings.pairs(other, margin.figure());
+        var differences = new PairedDifference(margin.figure(), pairs[0], pairs[1]);
+        int count = differences.pairs();
+        if (count < FEW) {
+            return false;
+        }
+        double change = margin.most() ? -differences.change() : differences.change();
+        double spread =
+                Math.sqrt(squares(pairs, differences.change()) / (count - 1) * (1 + 1.0 / count));
+        double reach =
+                new TDistribution(null, count - 1.0).inverseCumulativeProbability(1 - CHANCE / 2);
+        return change + reach * spread < 0;
+    }
+
+    private static double squares(double[][] pairs, double mean) {
+        double squares = 0;
+        for (int i = 0; i < pairs[0].length; i++) {
+            double off = pairs[1][i] - pairs[0][i] - mean;
+            squares += off * off;
+        }
+        return squares;
+    }
+
+    /// The reason why one of several benchmarks would be chosen over a candidate, if any.
+    static Optional<String> beats(Collection<Incumbent> rivals, TuningCandidate other) {
+        return rivals.stream()
+                .map(rival -> rival.beats(other))
+                .flatMap(Optional::stream)
+                .findFirst();
+    }
+}

@@ -1,0 +1,142 @@
+package io.faultline.scenario.tune;
+
+import io.faultline.scenario.Judge;
+import io.faultline.scenario.ScenarioException;
+import io.faultline.scenario.ScenarioParser;
+import io.faultline.scenario.ScenarioWriter;
+import io.faultline.scenario.Source;
+import io.faultline.scenario.format.Problems;
+import io.faultline.scenario.format.Yaml;
+import io.faultline.scenario.format.Yaml.Mapping;
+import io.faultline.scenario.format.Yaml.Scalar;
+import io.faultline.scenario.format.Yaml.Sequence;
+import io.faultline.scenario.format.YamlReader;
+import io.faultline.scenario.preset.PresetOverrides;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Writes tuned values into the text of a hand-written scenario file, preserving its layout and
+/// comments. Replaces scalars at their source positions, and parses the result to verify that it
+/// means the intended scenario.
+final class ScenarioTextEditor {
+
+    private ScenarioTextEditor() {}
+
+    /// Returns the file's text with the new values.
+    ///
+    /// @param values by parameter name or setting path
+    /// @param scenario the intended result, with all defaults spelled out
+    /// @return empty if a value cannot be replaced in place, or if the file depends on other files
+    static Optional<String> of(Source written, Map<String, String> values, String scenario) {
+        var places = new HashMap<String, Scalar>(); // never iterated
+        if (!(YamlReader.read(written.name(), written.text(), new Problems()).orElse(null)
+                instanceof Mapping tree)) {
+            return Optional.empty();
+        }
+        collect(tree, "", places);
+        var found = new ArrayList<Map.Entry<Scalar, String>>();
+        var added = new ArrayList<String>();
+        for (var value : values.entrySet()) {
+            var name = ScenarioParser.FORMER_KEYS.current(value.getKey());
+            var path = ScenarioParser.OVERRIDES.path(tree, name).map(it -> it.replace("\"", ""));
+            var scalar = places.getOrDefault("params." + name, places.get(path.orElse(name)));
+            if (scalar != null) {
+                found.add(Map.entry(scalar, value.getValue()));
+            } else if (path.isPresent()) {
+                added.add(
+                        ScenarioParser.OVERRIDES.setting(tree, name).orElseThrow()
+                                + ": "
+                                + value.getValue());
+            } else {
+                return Optional.empty();
+            }
+        }
+        var edits =
+                added.isEmpty()
+                        ? Stream.of(found)
+                        : presets(places, added)
+                                .map(preset -> {
+                                    var all = new ArrayList<>(found);
+                                    all.add(preset);
+                                    return all;
+                                });
+        return edits.flatMap(edit -> replaced(written.text(), edit).stream())
+                .filter(text -> means(text, scenario))
+                .findFirst();
+    }
+
+    /// Replacements for the preset's name that add entries after it, in flow and in block style.
+    private static Stream<Map.Entry<Scalar, String>> presets(
+            Map<String, Scalar> places, List<String> added) {
+        var flow = ", " + String.join(", ", added);
+        var alone = places.get(PresetOverrides.AT);
+        if (alone != null) {
+            return Stream.of(Map.entry(alone, "{ kind: " + alone.text() + flow + " }"));
+        }
+        var kind = places.get(PresetOverrides.AT + ".kind");
+        var line = "\n" + " ".repeat(Math.max(0, kind.place().source().indexOf("kind")));
+        return Stream.of(flow, line + String.join(line, added))
+                .map(entries -> Map.entry(kind, kind.text() + entries));
+    }
+
+    private static void collect(Yaml node, String path, Map<String, Scalar> places) {
+        switch (node) {
+            case Scalar scalar -> places.put(ScenarioParser.FORMER_KEYS.current(path), scalar);
+            case Mapping(_, var entries) ->
+                    entries.forEach(entry ->
+                            collect(
+                                    entry.value(),
+                                    path.isEmpty() ? entry.name() : path + "." + entry.name(),
+                                    places));
+            case Sequence(_, var items) -> {
+                for (int i = 0; i < items.size(); i++) {
+                    collect(items.get(i), path + "[" + i + "]", places);
+                }
+            }
+        }
+    }
+
+    /// Applies the replacements from right to left, so that the remaining columns stay valid.
+    private static Optional<String> replaced(String text, List<Map.Entry<Scalar, String>> values) {
+        var lines = new ArrayList<>(List.of(text.split("\n", -1)));
+        values.sort(
+                Comparator.comparing(
+                        (Map.Entry<Scalar, String> it) -> -it.getKey().place().column()));
+        for (var value : values) {
+            var place = value.getKey().place();
+            var line = place.line() == 0 ? "" : lines.get(place.line() - 1);
+            var old = value.getKey().text();
+            int at = place.column() - 1;
+            if (at < 0 || old.isEmpty() || !line.startsWith(old, at)) {
+                return Optional.empty();
+            }
+            lines.set(
+                    place.line() - 1,
+                    line.substring(0, at) + value.getValue() + line.substring(at + old.length()));
+        }
+        return Optional.of(String.join("\n", lines));
+    }
+
+    private static boolean means(String text, String scenario) {
+        try {
+            var read =
+                    new ScenarioParser(Judge.VOCABULARY).parse(new Source("tuned", text), Map.of());
+            return withoutComments(ScenarioWriter.write(read)).equals(withoutComments(scenario));
+        } catch (ScenarioException e) {
+            return false;
+        }
+    }
+
+    private static String withoutComments(String scenario) {
+        return scenario.lines()
+                .dropWhile(line -> line.startsWith("#"))
+                .collect(Collectors.joining("\n"));
+    }
+}

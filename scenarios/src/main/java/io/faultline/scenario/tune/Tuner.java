@@ -1,0 +1,343 @@
+package io.faultline.scenario.tune;
+
+import io.faultline.report.metric.Part;
+import io.faultline.report.metric.ProgramMetrics;
+import io.faultline.report.verdict.CheckKind;
+import io.faultline.scenario.campaign.Campaign.Ending;
+import io.faultline.scenario.campaign.Planner;
+import io.faultline.scenario.campaign.RunRecord;
+import io.faultline.scenario.campaign.Seeds;
+import io.faultline.scenario.campaign.Task;
+import io.faultline.scenario.compare.ComparedMetric;
+import io.faultline.scenario.lint.Contradiction;
+import io.faultline.scenario.sweep.ParameterSweep;
+import io.faultline.scenario.sweep.Sensitivity;
+import io.faultline.scenario.sweep.SensitivityTable;
+import io.faultline.scenario.sweep.SweepReport.Fault;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+/// The [Planner] behind `faultline tune`: searches candidate settings for those that meet the goals
+/// at the lowest cost, using a racing algorithm.
+///
+/// All candidates run with the same seeds, in stages of increasing size. The best candidate so far
+/// runs with all seeds at once and becomes a benchmark ([Incumbent]); candidates that cannot meet
+/// the goals or beat a benchmark are pruned early. Finally, the winner and the current settings are
+/// compared on held-out seeds, because the best of many candidates may just have been lucky.
+public final class Tuner implements Planner {
+
+    /// The fractions of the seeds after which candidates are pruned.
+    private static final List<Double> STAGES = List.of(0.1, 0.2, 0.4, 0.7, 1.0);
+
+    /// The minimum number of runs, since one run gives no estimate of the variance.
+    private static final int FEWEST = 2;
+
+    /// The most candidates that run with all seeds in one stage.
+    private static final int MEASURES = 4;
+
+    /// After this many rejections in a row, all candidates are linted at once.
+    private static final int LINTED_SINGLY = 4;
+
+    private final Plan plan;
+    private final LintGate gate;
+    private final List<TuningCandidate> trials;
+    private List<Long> seeds;
+    private int stage;
+    private int measures; // of this stage
+    private ParetoSelection choice = ParetoSelection.NONE;
+    private SensitivityTable influences = new SensitivityTable(new LinkedHashMap<>());
+    private List<TuningCandidate> fresh = List.of();
+    private Optional<Fault> fault = Optional.empty();
+
+    /// The candidates and objectives of a tuning.
+    ///
+    /// @param cells the candidates, the current settings first, and the seeds for all of them
+    /// @param goals the constraints to meet
+    /// @param costs the objectives to optimise
+    /// @param confirming the held-out seeds for comparing the winner with the current settings
+    /// @param thorough whether pruning is disabled
+    /// @param ofPrograms whether the system consists of real programs
+    public record Plan(
+            ParameterSweep.Plan cells,
+            List<TuningGoal> goals,
+            List<TuningObjective> costs,
+            Seeds confirming,
+            boolean thorough,
+            boolean ofPrograms) {
+
+        /// The plan for a model.
+        public Plan(
+                ParameterSweep.Plan cells,
+                List<TuningGoal> goals,
+                List<TuningObjective> costs,
+                Seeds confirming,
+                boolean thorough) {
+            this(cells, goals, costs, confirming, thorough, false);
+        }
+
+        public Plan {
+            goals = List.copyOf(goals);
+            costs = List.copyOf(costs);
+        }
+
+        /// All statistics by which candidates are compared, those of the goals first.
+        public List<ComparedMetric> figures() {
+            return Stream.concat(
+                            goals.stream().map(TuningGoal::figure),
+                            costs.stream().map(TuningObjective::figure))
+                    .distinct()
+                    .toList();
+        }
+
+        /// The maximum number of runs.
+        public long size() {
+            return cells.size() + 2 * confirming.count();
+        }
+    }
+
+    /// @param lint finds the contradictions of a cell
+    public Tuner(Plan plan, Function<ParameterSweep.Cell, List<Contradiction>> lint) {
+        this.gate = new LintGate(plan.cells().cells().getFirst(), lint);
+        this.plan = plan;
+        int all = (int) plan.cells().seeds().count();
+        this.trials = plan.cells().cells().stream().map(cell -> trial(cell, all)).toList();
+        this.seeds = StreamSupport.stream(plan.cells().seeds().spliterator(), false).toList();
+    }
+
+    private TuningCandidate trial(ParameterSweep.Cell cell, int runs) {
+        var metrics = plan.figures().stream().map(ComparedMetric::metric).distinct().toList();
+        var trial = new TuningCandidate(cell, metrics, runs);
+        if (cell.isSkipped()) {
+            trial.giveUp("it cannot run: " + cell.skipped());
+        }
+        return trial;
+    }
+
+    @Override
+    public Iterable<Task> next() {
+        if (!fresh.isEmpty()) {
+            return List.of();
+        }
+        if (stage == 1 && measures == 0) {
+            influences = influence();
+        }
+        var best = stage > 0 ? best() : List.<TuningCandidate>of();
+        if (!best.isEmpty()) {
+            return tasks(best, seeds.size());
+        }
+        while (stage < STAGES.size()) {
+            int part = (int) Math.ceil(STAGES.get(stage++) * seeds.size());
+            int until = Math.min(Math.max(FEWEST, part), seeds.size());
+            var behind = unfinished(worth(), until);
+            measures = 0;
+            if (!behind.isEmpty()) {
+                return tasks(behind, until);
+            }
+        }
+        choose();
+        if (choice.chosen().isEmpty() || chosen() == today()) {
+            return List.of();
+        }
+        int confirming = (int) plan.confirming().count();
+        fresh = Stream.of(today(), chosen()).map(trial -> trial(trial.cell(), confirming)).toList();
+        return tasks(fresh, plan.confirming());
+    }
+
+    /// Prunes candidates and selects the best of the others.
+    ///
+    /// @return the best candidate if it should now run with all seeds; otherwise empty
+    private List<TuningCandidate> best() {
+        if (!plan.thorough()) {
+            giveUp();
+        }
+        choose();
+        return plan.thorough() || measures++ == MEASURES
+                ? List.of()
+                : unfinished(choice.chosen().stream().toList(), seeds.size());
+    }
+
+    private void choose() {
+        choice = choice(worth());
+    }
+
+    /// Chooses among the trials that pass lint.
+    private ParetoSelection choice(List<TuningCandidate> among) {
+        for (int round = 0; ; round++) {
+            var left =
+                    among.stream()
+                            .filter(trial -> gate.knownObjection(trial.cell()).isEmpty())
+                            .toList();
+            var next = ParetoSelection.of(today(), left, plan.goals(), plan.costs());
+            var candidates = round < LINTED_SINGLY ? next.rivals() : next.reached();
+            if (candidates.stream()
+                    .flatMap(it -> gate.objection(it.cell()).stream())
+                    .toList()
+                    .isEmpty()) {
+                return next;
+            }
+        }
+    }
+
+    LintGate gate() {
+        return gate;
+    }
+
+    private Iterable<Task> tasks(List<TuningCandidate> those, Seeds seeds) {
+        return () ->
+                those.stream().flatMap(trial -> plan.cells().tasks(trial.cell(), seeds)).iterator();
+    }
+
+    /// The tasks that bring each candidate up to a number of runs.
+    private Iterable<Task> tasks(List<TuningCandidate> those, int until) {
+        return those.stream()
+                .flatMap(trial ->
+                        plan.cells().tasks(trial.cell(), Seeds.of(trial.left(seeds, until))))
+                .toList();
+    }
+
+    private static List<TuningCandidate> unfinished(List<TuningCandidate> those, int until) {
+        return those.stream().filter(trial -> trial.runs() < until).toList();
+    }
+
+    private List<TuningCandidate> worth() {
+        return trials.stream().filter(trial -> !trial.isGivenUp()).toList();
+    }
+
+    /// Prunes the candidates that further seeds are unlikely to make the winner.
+    private void giveUp() {
+        var finished = worth().stream().filter(trial -> trial.runs() == seeds.size()).toList();
+        var rivals =
+                choice(finished).rivals().stream()
+                        .map(trial -> new Incumbent(trial, today(), plan.costs(), plan.goals()))
+                        .toList();
+        seeds = hardestFirst(rivals);
+        for (var trial : unfinished(worth(), seeds.size())) {
+            if (trial != today()) {
+                plan.goals().stream()
+                        .filter(goal -> goal.isHopeless(trial, seeds.size()))
+                        .findFirst()
+                        .map(goal -> "it misses " + goal)
+                        .or(() -> Incumbent.beats(rivals, trial))
+                        .ifPresent(trial::giveUp);
+            }
+        }
+    }
+
+    /// Orders first the seeds on which the benchmarks made mistakes. Other candidates usually make
+    /// the same mistakes, and so can be pruned sooner.
+    private List<Long> hardestFirst(List<Incumbent> rivals) {
+        var mistakes = new HashMap<Long, Double>();
+        for (var rival : rivals) {
+            rival.counted().forEach((seed, count) -> mistakes.merge(seed, count, Double::sum));
+        }
+        return seeds.stream()
+                .sorted()
+                .sorted(Comparator.comparingDouble(seed -> -mistakes.getOrDefault(seed, 0.0)))
+                .toList();
+    }
+
+    /// The sensitivity analysis. Computed after the first stage, when all cells have the same
+    /// seeds.
+    private SensitivityTable influence() {
+        var tried = trials.stream().filter(trial -> trial.runs() > 0).toList();
+        var values = tried.stream().map(trial -> trial.cell().values()).toList();
+        var numbers = new LinkedHashMap<String, Sensitivity>();
+        for (var figure : plan.figures()) {
+            double[] found =
+                    tried.stream()
+                            .mapToDouble(trial -> trial.value(figure).orElse(Double.NaN))
+                            .toArray();
+            Sensitivity.of(values, found).ifPresent(it -> numbers.put(figure.name(), it));
+        }
+        return new SensitivityTable(numbers);
+    }
+
+    @Override
+    public Optional<Ending> learn(Supplier<RunRecord> run) {
+        var record = run.get();
+        var trial =
+                fresh.isEmpty()
+                        ? trials.get(record.cell())
+                        : fresh.get(record.cell() == today().cell().number() ? 0 : 1);
+        trial.add(record.seed(), record.exitCode(), record.measurements());
+        if (plan.ofPrograms() && !trial.isGivenUp()) {
+            defect(record).ifPresent(trial::disqualify);
+        }
+        if (fault.isEmpty() && record.isFault()) {
+            var cell = plan.cells().cells().get(record.cell());
+            fault =
+                    Optional.of(
+                            new Fault(
+                                    record.exitCode(),
+                                    record.findings().firstEntry().getValue(),
+                                    cell.replay() + " --seed " + record.seed()));
+        }
+        return Optional.empty();
+    }
+
+    /// Why a run of programs is no evidence about its settings. Its counts are zero, which would
+    /// otherwise look ideal.
+    private Optional<String> defect(RunRecord record) {
+        for (var check : List.of(CheckKind.SUPPORTED_FEATURES, CheckKind.STARTUP)) {
+            var finding = record.findings().get(check.id().name());
+            if (finding != null) {
+                return Optional.of("with seed %s, %s".formatted(record.seed(), finding));
+            }
+        }
+        boolean needsCalls =
+                plan.figures().stream()
+                        .map(figure -> Part.parse(figure.metric()).metric())
+                        .anyMatch(ProgramMetrics.ofCalls()::contains);
+        var latency = record.measurements().get(ProgramMetrics.CLIENT_LATENCY.key());
+        return needsCalls && !record.isFault() && (latency == null || latency.isEmpty())
+                ? Optional.of(
+                        "with seed %s, no program printed a call line (docs/guide/histories.md)"
+                                .formatted(record.seed()))
+                : Optional.empty();
+    }
+
+    Plan plan() {
+        return plan;
+    }
+
+    /// All candidates, the current settings first.
+    List<TuningCandidate> trials() {
+        return trials;
+    }
+
+    TuningCandidate today() {
+        return trials.getFirst();
+    }
+
+    private TuningCandidate chosen() {
+        return choice.chosen().orElseThrow();
+    }
+
+    ParetoSelection choice() {
+        return choice;
+    }
+
+    /// The sensitivity of the metrics to each setting, from the first stage.
+    SensitivityTable influences() {
+        return influences;
+    }
+
+    /// The runs of the current and the best settings with the held-out seeds; empty if no candidate
+    /// was chosen over the current settings.
+    List<TuningCandidate> fresh() {
+        return fresh;
+    }
+
+    /// The first run that broke down or was nondeterministic, if any.
+    public Optional<Fault> fault() {
+        return fault;
+    }
+}

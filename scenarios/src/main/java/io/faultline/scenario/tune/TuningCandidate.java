@@ -1,0 +1,220 @@
+package io.faultline.scenario.tune;
+
+import io.faultline.report.metric.Measurement;
+import io.faultline.report.metric.Samples;
+import io.faultline.report.metric.Statistic;
+import io.faultline.report.metric.Tally;
+import io.faultline.scenario.compare.ComparedMetric;
+import io.faultline.scenario.compare.MetricChange;
+import io.faultline.scenario.compare.PairedDifference;
+import io.faultline.scenario.sweep.ParameterSweep.Cell;
+
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.StreamSupport;
+
+/// One candidate combination of settings in `tune`, with the measurements of its runs so far, by
+/// seed. Computes pooled statistics and paired comparisons with other candidates, and records
+/// whether and why the candidate was pruned.
+final class TuningCandidate {
+
+    private static final int OPEN = 2;
+
+    private final Cell cell;
+    private final List<String> metrics;
+    private final int planned;
+    private final SortedMap<Long, Run> runs = new TreeMap<>();
+    private String givenUp = "";
+    private boolean isDisqualified;
+
+    /// The retained data of one run.
+    ///
+    /// @param found indexed like the metric names; null where a metric was not measured
+    private record Run(int exitCode, Measurement... found) {}
+
+    /// @param metrics the names of the metrics to retain
+    /// @param planned the total number of planned runs
+    TuningCandidate(Cell cell, List<String> metrics, int planned) {
+        this.cell = cell;
+        this.metrics = metrics;
+        this.planned = planned;
+    }
+
+    Cell cell() {
+        return cell;
+    }
+
+    /// @param measurements the run's measurements, by metric name
+    void add(long seed, int exitCode, Map<String, Measurement> measurements) {
+        var found = metrics.stream().map(measurements::get).toArray(Measurement[]::new);
+        runs.put(seed, new Run(exitCode, found));
+    }
+
+    int runs() {
+        return runs.size();
+    }
+
+    /// The next seeds that this candidate has not run yet.
+    ///
+    /// @param until the number of runs to reach
+    List<Long> left(List<Long> seeds, int until) {
+        return seeds.stream()
+                .filter(seed -> !runs.containsKey(seed))
+                .limit(until - (long) runs.size())
+                .toList();
+    }
+
+    /// A statistic of each run that has it, by seed.
+    Map<Long, Double> bySeed(ComparedMetric figure) {
+        var values = new HashMap<Long, Double>();
+        runs.forEach((seed, run) -> value(run, figure).ifPresent(it -> values.put(seed, it)));
+        return values;
+    }
+
+    /// The number of settings that differ from the current ones.
+    long changed(TuningCandidate today) {
+        return cell.values().entrySet().stream()
+                .filter(it -> !it.getValue().equals(today.cell.values().get(it.getKey())))
+                .count();
+    }
+
+    /// Why this candidate was pruned; empty while it is still being run.
+    String givenUp() {
+        return givenUp;
+    }
+
+    void giveUp(String why) {
+        givenUp = why;
+    }
+
+    /// Prunes a candidate whose runs measured nothing meaningful.
+    void disqualify(String why) {
+        giveUp(why);
+        isDisqualified = true;
+    }
+
+    boolean isDisqualified() {
+        return isDisqualified;
+    }
+
+    boolean isGivenUp() {
+        return !givenUp.isEmpty();
+    }
+
+    /// A metric's measurements pooled over all runs, if it was measured.
+    Optional<Measurement> all(ComparedMetric figure) {
+        int metric = metrics.indexOf(figure.metric());
+        var parts =
+                runs.values().stream()
+                        .map(run -> run.found()[metric])
+                        .filter(Objects::nonNull)
+                        .toList();
+        return parts.isEmpty() ? Optional.empty() : Optional.of(Measurement.merge(parts));
+    }
+
+    /// A statistic over all runs: the mean per run for counts and sums, and otherwise the statistic
+    /// of the pooled measurements.
+    OptionalDouble value(ComparedMetric figure) {
+        if (figure.equals(ComparedMetric.FAILING)) {
+            return Arrays.stream(values(figure)).average();
+        }
+        var all = all(figure);
+        if (all.isEmpty()) {
+            return OptionalDouble.empty();
+        }
+        return isCounted(figure)
+                ? Arrays.stream(values(figure)).average()
+                : value(all.get(), figure);
+    }
+
+    /// The best-case final value of a statistic, assuming that the remaining runs add no counts.
+    OptionalDouble atBest(ComparedMetric figure) {
+        var value = value(figure);
+        return isCounted(figure) && value.isPresent() && runs.size() < planned
+                ? OptionalDouble.of(value.getAsDouble() * runs.size() / planned)
+                : value;
+    }
+
+    /// Whether a statistic is a count or sum: its total can only grow with further runs, and it is
+    /// reported as the mean per run.
+    boolean isCounted(ComparedMetric figure) {
+        return figure.equals(ComparedMetric.FAILING)
+                || isSum(figure)
+                || all(figure).filter(Tally.class::isInstance).isPresent();
+    }
+
+    /// A statistic of each run that has it, in seed order.
+    double[] values(ComparedMetric figure) {
+        return values(figure, runs.keySet());
+    }
+
+    private double[] values(ComparedMetric figure, Iterable<Long> seeds) {
+        return StreamSupport.stream(seeds.spliterator(), false)
+                .map(seed -> value(runs.get(seed), figure))
+                .flatMapToDouble(OptionalDouble::stream)
+                .toArray();
+    }
+
+    /// The values of a statistic in this and another candidate, paired by seed.
+    ///
+    /// @return two rows: this candidate's values, then the other's
+    double[][] pairs(TuningCandidate other, ComparedMetric figure) {
+        var seeds =
+                runs.keySet().stream()
+                        .filter(other.runs::containsKey)
+                        .filter(seed -> value(runs.get(seed), figure).isPresent())
+                        .filter(seed -> value(other.runs.get(seed), figure).isPresent())
+                        .toList();
+        return new double[][] {values(figure, seeds), other.values(figure, seeds)};
+    }
+
+    /// Compares a statistic with that of another candidate, using the seeds that both have run.
+    MetricChange contrast(TuningCandidate other, ComparedMetric figure) {
+        if (isCounted(figure)) {
+            var pairs = pairs(other, figure);
+            return new PairedDifference(figure, pairs[0], pairs[1]);
+        }
+        int metric = metrics.indexOf(figure.metric());
+        var seeds =
+                runs.keySet().stream()
+                        .filter(seed -> other.runs.containsKey(seed))
+                        .filter(seed -> runs.get(seed).found()[metric] != null)
+                        .filter(seed -> other.runs.get(seed).found()[metric] != null)
+                        .toList();
+        return PooledComparison.of(
+                figure,
+                seeds.stream().map(seed -> runs.get(seed).found()[metric]).toList(),
+                seeds.stream().map(seed -> other.runs.get(seed).found()[metric]).toList());
+    }
+
+    private OptionalDouble value(Run run, ComparedMetric figure) {
+        if (figure.equals(ComparedMetric.FAILING)) {
+            return run.exitCode() == OPEN
+                    ? OptionalDouble.empty()
+                    : OptionalDouble.of(run.exitCode() == 0 ? 0 : 1);
+        }
+        var found = run.found()[metrics.indexOf(figure.metric())];
+        return found == null ? OptionalDouble.empty() : value(found, figure);
+    }
+
+    /// An empty measurement has no value here, because zero would look like a success.
+    private static OptionalDouble value(Measurement found, ComparedMetric figure) {
+        return found.isEmpty() && !(found instanceof Samples && isSum(figure))
+                ? OptionalDouble.empty()
+                : found.value(figure.statistic().orElse(Statistic.Plain.VALUE));
+    }
+
+    /// Whether a statistic is a count or total of samples, which is 0 if there are none.
+    private static boolean isSum(ComparedMetric figure) {
+        return figure.statistic()
+                .filter(it -> it == Statistic.Plain.COUNT || it == Statistic.Plain.TOTAL)
+                .isPresent();
+    }
+}

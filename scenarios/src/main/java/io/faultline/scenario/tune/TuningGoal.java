@@ -1,0 +1,116 @@
+package io.faultline.scenario.tune;
+
+import io.faultline.report.metric.Most;
+import io.faultline.report.metric.Part;
+import io.faultline.report.metric.Samples;
+import io.faultline.report.metric.Statistic;
+import io.faultline.report.metric.Statistic.Percentile;
+import io.faultline.report.metric.Tally;
+import io.faultline.report.verdict.Threshold;
+import io.faultline.report.verdict.Threshold.Comparison;
+import io.faultline.scenario.campaign.Confidence;
+import io.faultline.scenario.compare.ComparedMetric;
+
+import java.util.regex.Pattern;
+
+/// A constraint that the settings recommended by `tune` must meet, such as `detection.latency
+/// p99<400ms`. The threshold applies to the pooled measurements of all runs of a candidate.
+///
+/// @param threshold the metric, statistic and bound
+public record TuningGoal(Threshold threshold) {
+
+    private static final Pattern SYNTAX =
+            Pattern.compile("\\s*([^\\s{}<>=]+(?:\\s*\\{[^{}]*})?)(.*)");
+
+    /// Parses a goal.
+    ///
+    /// @throws IllegalArgumentException if it is invalid; the message gives the correct form
+    public static TuningGoal parse(String text) {
+        var parts = SYNTAX.matcher(text);
+        if (!parts.matches()) {
+            throw new IllegalArgumentException(
+                    "a goal must be a metric and a threshold, as in 'detection.latency p99<400ms'; got '%s'"
+                            .formatted(text));
+        }
+        return new TuningGoal(Threshold.parse(Part.parse(parts.group(1)), parts.group(2).strip()));
+    }
+
+    /// The statistic that the goal bounds.
+    public ComparedMetric figure() {
+        return new ComparedMetric((threshold.part().name() + " " + threshold.statistic()).strip());
+    }
+
+    /// An objective that improves as the margin to the bound grows.
+    TuningObjective margin() {
+        return new TuningObjective(figure(), asksForMore());
+    }
+
+    /// Whether a candidate's pooled runs meet the goal; false if they measured nothing.
+    boolean isReached(TuningCandidate trial) {
+        var value = trial.value(figure());
+        return value.isPresent()
+                && threshold.comparison().holds(value.getAsDouble(), threshold.bound());
+    }
+
+    /// Whether a candidate's runs so far miss the goal so clearly that further runs are
+    /// statistically unlikely to meet it.
+    ///
+    /// @param all the total number of planned runs
+    boolean isHopeless(TuningCandidate trial, int all) {
+        if (!asksForMore() && trial.all(figure()).orElse(null) instanceof Tally sum) {
+            return sum.count() > threshold.bound() * all; // A count can only grow.
+        }
+        return !isReached(trial)
+                && switch (threshold.statistic()) {
+                    case Percentile(double percent) -> isHopeless(trial, percent / 100);
+                    case Statistic.Plain.MAX -> isHopeless(trial, 1.0);
+                    case Statistic.Plain.MIN -> isHopeless(trial, 0.0);
+                    default -> isMeanHopeless(trial);
+                };
+    }
+
+    /// @param share the bounded quantile, from 0 to 1
+    private boolean isHopeless(TuningCandidate trial, double share) {
+        var all = trial.all(figure());
+        if (!(all.orElse(null) instanceof Samples samples) || samples.isEmpty()) {
+            return false;
+        }
+        long beyond =
+                samples.counts().entrySet().stream()
+                        .filter(sample ->
+                                !threshold.comparison().holds(sample.getKey(), threshold.bound()))
+                        .mapToLong(sample -> sample.getValue())
+                        .sum();
+        double allowed =
+                switch (threshold.comparison()) {
+                    case LESS, AT_MOST -> 1 - share;
+                    case MORE, AT_LEAST -> share;
+                    case EQUAL -> 1;
+                };
+        return beyond > 0 && Confidence.ofShare(beyond, samples.count()).low() > allowed;
+    }
+
+    private boolean isMeanHopeless(TuningCandidate trial) {
+        double bound = threshold.bound();
+        if (trial.all(figure()).orElse(null) instanceof Most) {
+            return true; // Further runs cannot lower a maximum.
+        }
+        var values = trial.values(figure());
+        if (values.length < 2) {
+            return false;
+        }
+        var mean = Confidence.ofMean(values);
+        return bound < mean.low() || bound > mean.high();
+    }
+
+    /// Whether the threshold is a lower bound.
+    private boolean asksForMore() {
+        return threshold.comparison() == Comparison.MORE
+                || threshold.comparison() == Comparison.AT_LEAST;
+    }
+
+    @Override
+    public String toString() {
+        return threshold.toString();
+    }
+}

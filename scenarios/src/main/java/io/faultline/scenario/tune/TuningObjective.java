@@ -1,0 +1,74 @@
+package io.faultline.scenario.tune;
+
+import io.faultline.report.metric.Part;
+import io.faultline.report.metric.Statistic;
+import io.faultline.scenario.compare.ComparedMetric;
+
+import java.util.List;
+import java.util.OptionalDouble;
+import java.util.stream.Stream;
+
+/// An optimisation objective of `tune`: a metric or statistic, such as `detection.latency mean`, to
+/// minimise or maximise.
+///
+/// @param figure the metric or statistic
+/// @param most whether to maximise it
+public record TuningObjective(ComparedMetric figure, boolean most) {
+
+    /// The metrics that `mistakes` expands to, the most severe first: a detector suspects a node,
+    /// or declares it failed, although the node is up or would recover by itself.
+    private static final List<String> MISTAKES =
+            List.of("false.failures", "unnecessary.failures", "false.suspicions");
+
+    /// Parses objectives: metrics, statistics of metrics, or the shorthand `mistakes`.
+    ///
+    /// @throws IllegalArgumentException if one is invalid; the message gives the correct form
+    public static List<TuningObjective> parseAll(List<String> texts, boolean most) {
+        return texts.stream()
+                .map(String::strip)
+                .flatMap(text -> text.equals("mistakes") ? MISTAKES.stream() : Stream.of(text))
+                .map(text -> parse(text, most))
+                .distinct()
+                .toList();
+    }
+
+    private static TuningObjective parse(String name, boolean most) {
+        var figure = new ComparedMetric(name);
+        var part = Part.parse(figure.metric());
+        var statistic = figure.statistic();
+        if (!figure.name().equals(figure.metric()) && statistic.isEmpty()) {
+            Statistic.parse(figure.name().substring(figure.metric().length()));
+        }
+        if (part.metric().isLatency() && statistic.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "'%s' is a distribution, so you must name a statistic, as in '%s mean'"
+                            .formatted(name, name));
+        }
+        if (!part.metric().isLatency() && statistic.isPresent()) {
+            throw new IllegalArgumentException(
+                    "'%s' is a single value and takes no statistic; write '%s'"
+                            .formatted(figure.metric(), figure.metric()));
+        }
+        return new TuningObjective(
+                new ComparedMetric(
+                        (part.name() + " " + statistic.map(Object::toString).orElse("")).strip()),
+                most);
+    }
+
+    /// The objective's value for a candidate, negated if maximised so that lower is better; empty
+    /// if the runs have no value.
+    OptionalDouble of(TuningCandidate trial) {
+        var value = trial.value(figure);
+        return most && value.isPresent() ? OptionalDouble.of(-value.getAsDouble()) : value;
+    }
+
+    /// Like [#of], but when minimising, assumes the best case for the candidate's remaining runs.
+    OptionalDouble atBest(TuningCandidate trial) {
+        return most ? of(trial) : trial.atBest(figure);
+    }
+
+    @Override
+    public String toString() {
+        return (most ? "maximise " : "minimise ") + figure;
+    }
+}

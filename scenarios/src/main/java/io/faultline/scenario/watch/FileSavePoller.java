@@ -1,0 +1,88 @@
+package io.faultline.scenario.watch;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Detects that a watched file has been saved, by polling its size, modification time and inode. A
+/// change counts only once it is stable over several polls, because an editor may briefly leave the
+/// file empty, half written or missing. Polling also works where change notifications do not, as on
+/// network drives and in containers.
+final class FileSavePoller {
+
+    /// The number of consecutive identical polls after which a change counts as a save.
+    private static final int AT_REST = 2;
+
+    /// The same number if a file is missing or empty, which is rarely intended.
+    private static final int GONE = 10;
+
+    private final Path file;
+    private Map<Path, Stamp> known;
+    private Map<Path, Stamp> seen = Map.of();
+    private int times;
+
+    /// The file attributes that a save changes.
+    ///
+    /// @param size -1 if the file does not exist
+    /// @param identity the file key (inode), if the file system has one
+    private record Stamp(long size, FileTime time, String identity, boolean isReadable) {
+
+        static Stamp of(Path file) {
+            try {
+                var found = Files.readAttributes(file, BasicFileAttributes.class);
+                return new Stamp(
+                        found.size(),
+                        found.lastModifiedTime(),
+                        String.valueOf(found.fileKey()),
+                        Files.isReadable(file));
+            } catch (IOException _) {
+                return new Stamp(-1, FileTime.fromMillis(0), "", false);
+            }
+        }
+    }
+
+    /// @param file the main file, which is always watched; its current state is the baseline
+    FileSavePoller(Path file) {
+        this.file = file;
+        this.known = stamps(List.of());
+    }
+
+    private Map<Path, Stamp> stamps(Iterable<Path> others) {
+        var stamps = new LinkedHashMap<Path, Stamp>();
+        stamps.put(file, Stamp.of(file));
+        others.forEach(other -> stamps.put(other, Stamp.of(other)));
+        return stamps;
+    }
+
+    /// Replaces the set of additional files to watch; their current state is the baseline.
+    synchronized void beside(List<Path> others) {
+        var stamps = stamps(others);
+        stamps.put(file, known.get(file)); // It may have been saved since.
+        known = stamps;
+    }
+
+    /// Polls the files once.
+    ///
+    /// @return whether a file was saved or deleted since this method last returned true
+    synchronized boolean look() {
+        var now = stamps(known.keySet());
+        if (now.equals(known)) {
+            times = 0;
+            return false;
+        }
+        times = now.equals(seen) ? times + 1 : 1;
+        seen = now;
+        boolean isWhole = now.values().stream().allMatch(stamp -> stamp.size() > 0);
+        if (times < (isWhole ? AT_REST : GONE)) {
+            return false;
+        }
+        known = now;
+        times = 0;
+        return true;
+    }
+}

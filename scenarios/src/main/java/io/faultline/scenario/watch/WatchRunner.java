@@ -1,0 +1,290 @@
+package io.faultline.scenario.watch;
+
+import io.faultline.kernel.Progress;
+import io.faultline.model.Kind;
+import io.faultline.report.HtmlReport;
+import io.faultline.report.text.Quantity;
+import io.faultline.scenario.ParsedScenario;
+import io.faultline.scenario.Run;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.ScenarioException;
+import io.faultline.scenario.execution.SimulationRunner;
+import io.faultline.scenario.format.Problem;
+import io.faultline.scenario.worker.SimulationHandle;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.function.Consumer;
+
+/// Executes the runs of watch mode. Each time the scenario is saved, cancels the run in progress
+/// and starts a new one on a background thread. Publishes a [WatchStatus] that the browser
+/// long-polls.
+final class WatchRunner implements AutoCloseable {
+
+    /// How long to wait for a cancelled run to end. User code may never stop; the next run then
+    /// starts alongside it.
+    private static final Duration PATIENCE = Duration.ofSeconds(3);
+
+    /// The long-poll timeouts: when idle, and while a run reports progress.
+    private static final Duration LONG = Duration.ofSeconds(25);
+
+    private static final Duration SHORT = Duration.ofMillis(500);
+
+    private static final String NEUTRAL = "neutral";
+    private static final int PERCENT = 100;
+
+    private final WatchedScenario subject;
+    private final FileSavePoller saves;
+    private final Path folder;
+    private final String version;
+    private final Consumer<String> said;
+
+    private WatchStatus status =
+            new WatchStatus(0, 0, NEUTRAL, "Nothing has run yet", "", List.of());
+    private Thread newest = Thread.ofPlatform().unstarted(() -> {});
+    private Optional<Attempt> running = Optional.empty();
+
+    /// @param folder the directory for the report of the latest run
+    /// @param version the Faultline version
+    /// @param said receives a line about each run
+    WatchRunner(
+            WatchedScenario subject,
+            FileSavePoller saves,
+            Path folder,
+            String version,
+            Consumer<String> said) {
+        this.subject = subject;
+        this.saves = saves;
+        this.folder = folder;
+        this.version = version;
+        this.said = said;
+    }
+
+    /// Starts a run of the saved scenario, cancelling the run in progress.
+    synchronized void begin() {
+        giveUp();
+        var before = newest;
+        newest =
+                Thread.ofPlatform()
+                        .daemon()
+                        .name("run")
+                        .unstarted(() -> {
+                            await(before);
+                            run();
+                        });
+        newest.start();
+    }
+
+    private synchronized void giveUp() {
+        running.ifPresent(Attempt::interrupt);
+        running = Optional.empty();
+    }
+
+    /// Cancels the run in progress.
+    @Override
+    public void close() {
+        Thread last;
+        synchronized (this) {
+            giveUp();
+            last = newest;
+            newest = Thread.currentThread(); // so that no run thread is the newest
+        }
+        await(last);
+    }
+
+    private static void await(Thread thread) {
+        try {
+            if (thread.isAlive()) {
+                thread.join(PATIENCE);
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private synchronized boolean isNewest() {
+        return Thread.currentThread() == newest;
+    }
+
+    /// Updates the status, or throws [CancellationException] if a newer run has started.
+    private void change(Step step) {
+        synchronized (this) {
+            if (!isNewest()) {
+                throw new CancellationException();
+            }
+            status = step.after(status);
+            notifyAll();
+        }
+    }
+
+    @FunctionalInterface
+    private interface Step {
+        WatchStatus after(WatchStatus before);
+    }
+
+    private void run() {
+        long start = System.nanoTime();
+        try {
+            change(before -> before.then(NEUTRAL, "Reading " + subject.file(), "", List.of()));
+            var source = subject.source().get();
+            WatchedScenario.named(source).ifPresent(saves::beside);
+            var written = subject.reading().apply(source);
+            finish(written, subject.scenario(written), start);
+        } catch (CancellationException _) {
+            // A newer run has replaced this one.
+        } catch (ScenarioException e) {
+            fail(e.isMissing() ? "Scenario not found" : "The scenario is invalid", e.problems());
+        } catch (RuntimeException | Error e) {
+            fail(
+                    "The run failed with an exception",
+                    List.of(new Problem(subject.file().toString(), 0, 0, e.toString(), "")));
+        }
+    }
+
+    private void finish(ParsedScenario written, Scenario scenario, long start) {
+        var attempt = new Attempt(scenario, start);
+        change(before -> {
+            running = Optional.of(attempt);
+            return before.then(NEUTRAL, "Running " + scenario.name(), "", List.of());
+        });
+        SimulationRunner.of(scenario).expectSeries();
+        var run = Run.of(scenario, subject.replay().apply(scenario), version, attempt);
+        try {
+            new HtmlReport().write(run.result(), folder);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        var headline = run.summary().lines().findFirst().orElseThrow();
+        var took = String.format(Locale.ROOT, "%.1f s", (System.nanoTime() - start) / 1e9);
+        var problems =
+                run
+                        .failure()
+                        .map(broken -> problem(scenario, broken.getMessage()))
+                        .or(() -> run.limitation().map(it -> problem(scenario, it.finding())))
+                        .or(() ->
+                                run.falseStart()
+                                        .map(it ->
+                                                written.places()
+                                                        .near("programs." + it.program() + ".main")
+                                                        .problem(it.sentence())))
+                        .stream()
+                        .toList();
+        change(before -> {
+            running = Optional.empty();
+            return before.withPage(
+                    Kind.name(run.result().verdict().answer()),
+                    headline,
+                    "seed " + scenario.seed() + ", in " + took,
+                    problems);
+        });
+        said.accept(headline + " (" + took + ")");
+        problems.forEach(problem -> said.accept(problem.withExcerpt()));
+    }
+
+    private static Problem problem(Scenario scenario, String message) {
+        return new Problem(scenario.name(), 0, 0, message, "");
+    }
+
+    private void fail(String headline, List<Problem> problems) {
+        try {
+            change(before -> {
+                running = Optional.empty();
+                return before.then(
+                        "violated",
+                        headline,
+                        before.runs() > 0 ? "the previous run is shown below" : "",
+                        problems);
+            });
+            problems.forEach(problem -> said.accept(problem.withExcerpt()));
+        } catch (CancellationException _) {
+            // A newer run has replaced this one.
+        }
+    }
+
+    /// The current status, with the progress of the active run.
+    synchronized WatchStatus status() {
+        return running.map(attempt -> status.with(attempt.progress())).orElse(status);
+    }
+
+    /// Waits for a status newer than `change`, or for a timeout. The timeout is short during a run,
+    /// so that the page shows progress.
+    synchronized WatchStatus after(long change) throws InterruptedException {
+        long end = System.nanoTime() + (running.isPresent() ? SHORT : LONG).toNanos();
+        long left = end - System.nanoTime();
+        while (status.change() == change && left > 0) {
+            wait(Math.ceilDiv(left, 1_000_000));
+            left = end - System.nanoTime();
+        }
+        return status();
+    }
+
+    /// A cancellable run.
+    private static final class Attempt implements Run.Watcher {
+        private final long end;
+        private final long start;
+        private Optional<SimulationHandle> simulation = Optional.empty();
+        private boolean isOver;
+        private boolean isGivenUp;
+
+        Attempt(Scenario scenario, long start) {
+            this.end = Math.max(1, scenario.phases().end().nanos());
+            this.start = start;
+        }
+
+        @Override
+        public void runs(SimulationHandle begun) {
+            synchronized (this) {
+                simulation = Optional.of(begun);
+                if (isGivenUp) {
+                    begun.interrupt();
+                }
+            }
+        }
+
+        /// Skips the checks of a cancelled run.
+        @Override
+        public void judges() {
+            synchronized (this) {
+                isOver = true;
+                if (isGivenUp) {
+                    throw new CancellationException();
+                }
+            }
+        }
+
+        synchronized void interrupt() {
+            isGivenUp = true;
+            if (isOver) {
+                return;
+            }
+            try {
+                simulation.ifPresent(SimulationHandle::interrupt);
+            } catch (UncheckedIOException _) {
+                // The worker JVM has already exited, as after Ctrl-C, which reaches all processes.
+            }
+        }
+
+        synchronized String progress() {
+            var seconds = String.format(Locale.ROOT, "%.1f s", (System.nanoTime() - start) / 1e9);
+            if (isOver) {
+                return "checking, after " + seconds;
+            }
+            return simulation
+                            .map(SimulationHandle::progress)
+                            .map(Progress::now)
+                            .map(now ->
+                                    "%s %% of %s s of virtual time, after "
+                                            .formatted(
+                                                    PERCENT * now.nanos() / end,
+                                                    Quantity.count(end / 1_000_000_000)))
+                            .orElse("")
+                    + seconds;
+        }
+    }
+}

@@ -1,0 +1,81 @@
+package io.faultline.scenario.watch;
+
+import io.faultline.scenario.ParsedScenario;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.Source;
+import io.faultline.scenario.format.Problems;
+import io.faultline.scenario.format.SettingLocations;
+import io.faultline.scenario.format.Yaml.Mapping;
+import io.faultline.scenario.format.YamlReader;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// The scenario file that watch mode reruns on every save, with the functions to read and parse it.
+///
+/// @param file the scenario file
+/// @param source reads the file's current text
+/// @param reading parses that text
+/// @param seed overrides the scenario's seed, if present
+/// @param replay gives the command that reproduces a run
+public record WatchedScenario(
+        Path file,
+        Supplier<Source> source,
+        Function<Source, ParsedScenario> reading,
+        Optional<Long> seed,
+        Function<Scenario, String> replay) {
+
+    private static final String JAVA = ".java";
+
+    Scenario scenario(ParsedScenario written) {
+        return seed.map(written.scenario()::withSeed).orElseGet(written::scenario).drawn();
+    }
+
+    /// The other files to watch: those that a scenario names, such as measurements, settings and
+    /// program sources, plus the Java files next to such sources.
+    ///
+    /// @return empty if the scenario is not a valid YAML mapping
+    static Optional<List<Path>> named(Source source) {
+        var folder = source.folder().orElse(Path.of(""));
+        return YamlReader.read(source.name(), source.text(), new Problems())
+                .filter(Mapping.class::isInstance)
+                .map(whole ->
+                        SettingLocations.of((Mapping) whole)
+                                .texts()
+                                .flatMap(text -> file(folder, text).stream())
+                                .flatMap(WatchedScenario::withOthers)
+                                .distinct()
+                                .sorted()
+                                .toList());
+    }
+
+    private static Optional<Path> file(Path folder, String text) {
+        try {
+            return text.isBlank()
+                    ? Optional.empty()
+                    : Optional.of(folder.resolve(text)).filter(Files::isRegularFile);
+        } catch (InvalidPathException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static Stream<Path> withOthers(Path file) {
+        if (!file.toString().endsWith(JAVA)) {
+            return Stream.of(file);
+        }
+        var folder = file.toAbsolutePath().getParent();
+        try (var beside = Files.list(folder)) {
+            return beside.filter(it -> it.toString().endsWith(JAVA)).toList().stream();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

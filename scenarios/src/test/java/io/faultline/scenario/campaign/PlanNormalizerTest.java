@@ -1,0 +1,83 @@
+package io.faultline.scenario.campaign;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.faultline.scenario.Judge;
+import io.faultline.scenario.ScenarioParser;
+import io.faultline.scenario.ScenarioWriter;
+import io.faultline.scenario.Source;
+import io.faultline.scenario.store.CampaignDirectory;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+
+/// A campaign goes on although its folder was begun by a version that knew fewer settings.
+class PlanNormalizerTest {
+
+    private static final String TODAY =
+            ScenarioWriter.write(
+                    new ScenarioParser(Judge.VOCABULARY)
+                            .parse(
+                                    new Source(
+                                            "x",
+                                            """
+                                            apiVersion: faultline/v1
+                                            name: small
+                                            topology: { partitions: 3 }
+                                            phases: { chaos: 5s }
+                                            """),
+                                    Map.of()));
+
+    private static final String SETTING = "answerTimeout: 5s";
+
+    @TempDir private Path path;
+
+    @ParameterizedTest
+    @EnumSource
+    void aSettingThatIsNewHasItsDefault(CampaignDirectory.Kind kind) throws IOException {
+        var folder = new CampaignDirectory(path, kind);
+        folder.begin(plan(kind, without(SETTING))).close();
+        folder.resume(plan(kind, TODAY)).close();
+        var other = plan(kind, TODAY.replace(SETTING, "answerTimeout: 4s"));
+        assertThatThrownBy(() -> folder.resume(other))
+                .hasMessageContaining("has different settings");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void otherWordsForPeopleAreTheSamePlan(CampaignDirectory.Kind kind) throws IOException {
+        var folder = new CampaignDirectory(path, kind);
+        var name = "name: small\n";
+        assertThat(TODAY).contains(name);
+        folder.begin(plan(kind, TODAY.replace(name, name + "about: one of three crashes\n")))
+                .close();
+        folder.resume(plan(kind, TODAY.replace(name, name + "about: a crash\n"))).close();
+    }
+
+    @Test
+    void whatCannotBeReadIsAnotherPlan() throws IOException {
+        var folder = new CampaignDirectory(path, CampaignDirectory.Kind.SEARCH);
+        folder.begin("phases: [").close();
+        assertThatThrownBy(() -> folder.resume(TODAY))
+                .hasMessageContaining("has different settings");
+    }
+
+    private static String without(String setting) {
+        assertThat(TODAY).containsPattern("(?m)^ *" + setting + "$");
+        return TODAY.replaceFirst("(?m)^ *" + setting + "\n", "");
+    }
+
+    private static String plan(CampaignDirectory.Kind kind, String scenario) {
+        return kind == CampaignDirectory.Kind.SEARCH
+                ? "# by faultline 1\n" + scenario
+                : "{\"cell\":0,\"scenario\":\"%s\"}\n"
+                        .formatted(scenario.replace("\"", "\\\"").replace("\n", "\\n"));
+    }
+}

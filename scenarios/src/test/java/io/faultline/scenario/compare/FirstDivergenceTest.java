@@ -1,0 +1,47 @@
+package io.faultline.scenario.compare;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.scenario.compare.StoredTimeline.Event;
+
+import org.junit.jupiter.api.Test;
+
+/// Where two runs go apart, by what their pages tell.
+class FirstDivergenceTest {
+
+    /// Three sentences, the last of which is said so often that some are left out.
+    private static StoredTimeline page(String log, String leftOut) {
+        return StoredTimeline.read(
+                """
+                {"end": 9000, "rows": [], "events": {
+                  "topics": ["fault", "status"],
+                  "sentences": [0, "node n\\u0001 crashes", 1, "P\\u0001 is suspected", 1, "again \\u0001"],
+                  "actors": ["faults", "coordinator"],
+                  "log": "%s", "leftOut": [%s]}}
+                """
+                        .formatted(log, leftOut));
+    }
+
+    @Test
+    void theFirstEventThatDiffersIsTold() {
+        var before = page("5 a 0 0 0 12\\n1 a 1 1 1 12\\n", "");
+        var after = page("5 a 0 0 0 12\\n1 b 1 1 1 12\\n", "");
+
+        var fork = FirstDivergence.of(before, after);
+        assertThat(fork.alike()).isEqualTo(1);
+        assertThat(fork.before())
+                .containsExactly(
+                        new Event(6, 20, "P12 is suspected", "P… is suspected", "coordinator"));
+        assertThat(fork.after()).extracting(Event::nanos).containsExactly(21L);
+        assertThat(FirstDivergence.of(before, before).isNone()).isTrue();
+    }
+
+    @Test
+    void whatAPageLeavesOutIsNoDifference() {
+        var whole = page("5 a 0 0 0 12\\n1 a 2 1 0 1\\n", "");
+        var shortened = page("5 a 0 0 0 12\\n", "1, \"again …\"");
+
+        assertThat(FirstDivergence.of(whole, shortened).isNone()).isTrue();
+        assertThat(FirstDivergence.of(whole, page("5 a 0 0 0 12\\n", "")).before()).hasSize(1);
+    }
+}

@@ -1,0 +1,687 @@
+package io.faultline.scenario.judge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.faultline.kernel.Observation;
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Trace;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.observation.Observed.FaultHealed;
+import io.faultline.model.observation.Observed.FaultInjected;
+import io.faultline.model.observation.Observed.FaultTookEffect;
+import io.faultline.model.observation.Observed.NodeCrashed;
+import io.faultline.model.observation.Observed.NodeRestarted;
+import io.faultline.model.observation.ProgramObserved.PortOpened;
+import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.model.observation.ProgramObserved.ProgramExited;
+import io.faultline.model.observation.ProgramObserved.ProgramStarted;
+import io.faultline.report.TraceBuilder;
+import io.faultline.report.invariant.history.ClientHistory;
+import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.Concern;
+import io.faultline.report.verdict.Judgement;
+import io.faultline.scenario.Judge;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.ScenarioParser;
+import io.faultline.scenario.ScenarioWriter;
+import io.faultline.scenario.Source;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Which waits of clients violate the progress check, and which a healthy system may cause. Times
+/// are in seconds.
+class ClientProgressCheckTest {
+
+    private static final String OK = "returned";
+    private static final String ERROR = "has no answer: java.io.IOException: no leader";
+    private static final List<String> KINDS =
+            List.of("isolation", "wipe", "address-change", "restart");
+
+    private static final Scenario DEFAULT = scenario("{}");
+    private static final Scenario STRICT = scenario("{ progress: 5s }");
+
+    private static Scenario parse(String text) {
+        return new ScenarioParser(Judge.VOCABULARY).parse(new Source("s.yaml", text), Map.of());
+    }
+
+    private static Scenario scenario(String expect) {
+        return parse(
+                """
+                apiVersion: faultline/v2
+                name: s
+                programs:
+                  server: { main: io.faultline.scenario.DefectiveShop }
+                  supervised: { like: server, restartAfter: 50s }
+                phases: { chaos: 10m }
+                faults:
+                  - { at: 1s, isolation: { nodes: [server] } }
+                  - { at: 1s, wipe: { nodes: [server] } }
+                  - { at: 1s, for: 1s, address-change: { nodes: [server] } }
+                  - { at: 1s, restart: { nodes: [server], takes: 1s } }
+                expect: %s
+                """
+                        .formatted(expect));
+    }
+
+    private static final class Story {
+        private record Moment(double time, String actor, Observation what) {}
+
+        private final List<Moment> moments = new ArrayList<>();
+        private int calls;
+        private int faults;
+
+        Story at(double time, String actor, Observation what) {
+            moments.add(new Moment(time, actor, what));
+            return this;
+        }
+
+        Story fault(String kind, double from) {
+            int number = KINDS.indexOf(kind);
+            at(from, "faults", new FaultInjected(number, kind, "", List.of(), ++faults));
+            return at(from, "faults", new FaultTookEffect(number, faults));
+        }
+
+        Story fault(String kind, double from, double to) {
+            fault(kind, from);
+            return at(to, "faults", new FaultHealed(KINDS.indexOf(kind), kind, faults));
+        }
+
+        Story call(String client, double from, String what) {
+            return at(from, client, new Printed("call " + ++calls + ": " + what, false));
+        }
+
+        Story call(String client, double from, double to, String what, String outcome) {
+            call(client, from, what);
+            return at(to, client, new Printed("call " + calls + " " + outcome, false));
+        }
+
+        /// One call each second, before the given end.
+        Story calls(int from, int to, String what, String outcome) {
+            for (int time = from; time < to; time++) {
+                call("client", time, time + 0.1, what, outcome);
+            }
+            return this;
+        }
+
+        Story writes(int from, int to, String outcome) {
+            return calls(from, to, "write x 1", outcome);
+        }
+
+        Story finishes(String client, double time) {
+            return at(time, client, new ProgramExited(0));
+        }
+
+        Trace trace() {
+            var builder = new TraceBuilder();
+            moments.stream()
+                    .sorted(Comparator.comparingDouble(Moment::time))
+                    .forEach(it -> builder.by(it.actor, it.time * 1000, it.what));
+            return builder.build();
+        }
+
+        ClientProgressCheck check(Scenario scenario, int end) {
+            return ClientProgressCheck.of(
+                            scenario,
+                            trace(),
+                            ClientHistory.of(trace()),
+                            SimTime.of(Duration.ofSeconds(end)))
+                    .orElseThrow();
+        }
+
+        Judgement judgement(int end) {
+            return check(DEFAULT, end).judge(true).orElseThrow();
+        }
+
+        Judgement strictly(int end) {
+            return check(STRICT, end).judge(true).orElseThrow();
+        }
+
+        String finding(int end) {
+            return check(DEFAULT, end).found().orElseThrow().sentence();
+        }
+
+        Optional<Answer> answer(int end) {
+            return check(DEFAULT, end).judge(true).map(Judgement::answer);
+        }
+    }
+
+    /// Writes work until a fault from 10 s to 12 s.
+    private static Story afterFault(String kind) {
+        return new Story().writes(0, 10, OK).fault(kind, 10, 12);
+    }
+
+    private static Story afterFault() {
+        return afterFault("isolation");
+    }
+
+    @Test
+    void aClientThatKeepsFailingIsAViolation() {
+        var story = afterFault().writes(10, 60, ERROR);
+        var judgement = story.judgement(60);
+        assertThat(judgement.concern()).isEqualTo(Concern.LIVENESS);
+        assertThat(judgement.answer()).isEqualTo(Answer.VIOLATED);
+        assertThat(judgement.finding())
+                .isEqualTo(
+                        "client had no successful write from 12.000s to 59.100s, with no fault"
+                                + " active since 12.000s (default of expect.progress: 30.100s): 48"
+                                + " calls failed, the last with 'call 60 "
+                                + ERROR
+                                + "'; if such failures are correct, as on a former leader, report"
+                                + " them as refused (RefusedException) or set expect.progress:"
+                                + " off");
+        assertThat(story.trace().get(judgement.witness().orElseThrow()).what())
+                .hasToString("call 60 " + ERROR);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"40, HELD", "45, VIOLATED"})
+    void aStallThatEndsCountsIfItOutlastedTheBound(int recovery, Answer answer) {
+        var story = afterFault().writes(10, recovery, ERROR).writes(recovery, 60, OK);
+        assertThat(story.answer(60)).contains(answer);
+    }
+
+    @Test
+    void aCallThatHangsIsTheWitness() {
+        var story = afterFault().call("client", 11, "write x 2");
+        var judgement = story.judgement(60);
+        assertThat(judgement.answer()).isEqualTo(Answer.VIOLATED);
+        assertThat(judgement.finding()).endsWith("'call 11: write x 2' has waited since 11.000s");
+        assertThat(story.trace().get(judgement.witness().orElseThrow()).what())
+                .hasToString("call 11: write x 2");
+    }
+
+    @Test
+    void neitherReadsNorOtherClientsHideFailingWrites() {
+        var story = afterFault().writes(10, 60, ERROR).calls(10, 60, "read x", OK);
+        assertThat(story.call("other", 30, 31, "write x 3", OK).answer(60))
+                .contains(Answer.VIOLATED);
+    }
+
+    @Test
+    void eachFaultRestartsTheClock() {
+        var story = afterFault().fault("isolation", 30, 31).writes(10, 55, ERROR);
+        assertThat(story.writes(55, 60, OK).answer(60)).contains(Answer.HELD);
+    }
+
+    @Test
+    void nothingIsCheckedWithoutAFaultOrDuringAPermanentOne() {
+        assertThat(new Story().writes(0, 5, OK).writes(5, 60, ERROR).answer(60)).isEmpty();
+        var story = afterFault().writes(12, 20, OK).fault("isolation", 20).writes(20, 90, ERROR);
+        assertThat(story.judgement(90).answer()).isEqualTo(Answer.HELD);
+        assertThat(story.judgement(90).finding()).contains("not checked after 20.000s");
+    }
+
+    @Test
+    void aRestartWithoutAnEndIsOverWhenItsHostIsBack() {
+        var server = new NodeId("server");
+        var story =
+                new Story()
+                        .writes(0, 10, OK)
+                        .fault("restart", 10)
+                        .at(10, "faults", new NodeCrashed(server))
+                        .at(25, "faults", new NodeRestarted(server, 2))
+                        .writes(10, 60, ERROR);
+        assertThat(story.judgement(60).finding()).contains("no fault active since 25.000s");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"12, VIOLATED", "70, HELD"})
+    void aRetransmissionMayTakeAsLongAsTheOutage(int healed, Answer answer) {
+        var story =
+                new Story()
+                        .writes(0, 10, OK)
+                        .fault("isolation", 10, healed)
+                        .call("client", 10, healed + 55, "write x 2", OK)
+                        .finishes("client", 130);
+        assertThat(story.answer(200)).contains(answer);
+    }
+
+    @Test
+    void backoffExcusesAtMostTwoMinutes() {
+        var story =
+                new Story()
+                        .writes(0, 10, OK)
+                        .fault("isolation", 10, 400)
+                        .call("client", 10, 540, "write x 2", OK);
+        assertThat(story.answer(600)).contains(Answer.VIOLATED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"isolation, VIOLATED", "address-change, HELD", "wipe, HELD"})
+    void cachedAddressesAndLostDataExcuseALongerStall(String kind, Answer answer) {
+        var story = afterFault(kind).writes(10, 50, ERROR).writes(50, 60, OK);
+        assertThat(story.answer(60)).contains(answer);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, VIOLATED", "40, HELD"})
+    void aSystemMayTakeAsLongAsItsFirstStart(int listens, Answer answer) {
+        var story =
+                new Story()
+                        .at(0, "server", new ProgramStarted(1))
+                        .at(listens, "server", new PortOpened(80))
+                        .writes(40, 50, OK)
+                        .fault("isolation", 50, 52)
+                        .writes(50, 93, ERROR)
+                        .writes(93, 99, OK);
+        assertThat(story.answer(100)).contains(answer);
+    }
+
+    @Test
+    void theClockWaitsForARestartButNotForACrashLoop() {
+        var once = afterFault().at(13, "supervised", new ProgramExited(1)).writes(10, 60, ERROR);
+        assertThat(once.answer(60)).isEmpty();
+        var loop = afterFault().writes(10, 60, ERROR);
+        for (int time = 13; time < 59; time += 2) {
+            loop.at(time, "supervised", new ProgramExited(1));
+            loop.at(time + 1, "supervised", new ProgramStarted(time));
+        }
+        assertThat(loop.answer(60)).contains(Answer.VIOLATED);
+    }
+
+    @Test
+    void aServerThatFailedIsNamedAndOneThatFinishedEndsTheCheck() {
+        for (int code = 0; code < 2; code++) {
+            var story =
+                    afterFault()
+                            .at(0, "server", new ProgramStarted(1))
+                            .at(0, "server", new PortOpened(80))
+                            .at(13, "server", new ProgramExited(code))
+                            .writes(10, 60, ERROR);
+            assertThat(story.check(DEFAULT, 60).judge(true).stream().map(Judgement::finding))
+                    .hasSize(code)
+                    .allMatch(it ->
+                            it.endsWith("exited at 13.000s with code 1 and has no restartAfter"));
+        }
+    }
+
+    @Test
+    void anIdleClientDoesNotWait() {
+        var story =
+                afterFault()
+                        .writes(12, 13, ERROR)
+                        .writes(100, 101, ERROR)
+                        .writes(200, 201, OK)
+                        .call("reader", 250, 251, "list s server", OK)
+                        .finishes("client", 290)
+                        .finishes("reader", 290);
+        assertThat(story.answer(300)).contains(Answer.HELD);
+    }
+
+    @Test
+    void aClientThatFallsSilentAfterOneSuccessHasNotRecovered() {
+        var story = afterFault().writes(12, 13, OK);
+        assertThat(story.answer(60)).isEmpty();
+        assertThat(story.finding(60))
+                .isEqualTo(
+                        "client had no successful write from 12.100s to 60.000s; progress is"
+                                + " undecided, because it may be stuck or idle; let a client exit"
+                                + " when it has finished");
+        assertThat(story.strictly(60).answer()).isEqualTo(Answer.INCONCLUSIVE);
+        assertThat(story.finishes("client", 14).answer(60)).contains(Answer.HELD);
+        assertThat(story.check(DEFAULT, 60).found()).isEmpty();
+    }
+
+    @Test
+    void aRunThatForbidsAnythingIsInconclusiveIfAClientMayBeStuck() {
+        var strict = scenario("{ never: [anything] }");
+        var story = afterFault().writes(12, 13, OK);
+        assertThat(story.check(strict, 60).judge(true).map(Judgement::answer))
+                .contains(Answer.INCONCLUSIVE);
+        assertThat(
+                        story.finishes("client", 14)
+                                .check(strict, 60)
+                                .judge(true)
+                                .map(Judgement::answer))
+                .contains(Answer.HELD);
+    }
+
+    @Test
+    void oneSuccessDoesNotOutweighAShortRunsLastSeconds() {
+        assertThat(afterFault().writes(12, 13, OK).answer(18)).isEmpty();
+        assertThat(afterFault().writes(12, 13, OK).call("client", 13, "write x 2").answer(18))
+                .isEmpty();
+        assertThat(afterFault().writes(12, 13, OK).writes(13, 18, ERROR).answer(18)).isEmpty();
+        assertThat(afterFault().writes(12, 30, OK).call("client", 30, "write x 2").answer(35))
+                .contains(Answer.HELD);
+    }
+
+    @Test
+    void workingReadsDoNotHideWritesThatHaveStopped() {
+        var story = afterFault().calls(0, 60, "read x", OK).writes(12, 13, OK);
+        assertThat(story.answer(60)).isEmpty();
+        assertThat(story.check(DEFAULT, 60).found()).isEmpty();
+    }
+
+    @Test
+    void aClientMayGoOnFromWritingToVerifying() {
+        var story = afterFault().calls(0, 1, "read x", OK).writes(12, 20, OK);
+        assertThat(story.calls(50, 60, "read x", OK).answer(60)).contains(Answer.HELD);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"110, HELD", "200, "})
+    void aClientMayPauseAsLongAsItUsuallyDoes(int end, Answer answer) {
+        var story = afterFault().writes(40, 41, OK).writes(80, 81, OK);
+        assertThat(story.answer(end)).isEqualTo(Optional.ofNullable(answer));
+        assertThat(story.check(DEFAULT, end).found()).isEmpty();
+    }
+
+    @Test
+    void anIdlePeriodOfTheLoadDoesNotExcuseALaterSilence() {
+        var varied =
+                parse(
+                        """
+                        apiVersion: faultline/v2
+                        name: s
+                        programs:
+                          varyLoad: true
+                          server: { main: io.faultline.scenario.DefectiveShop }
+                        phases: { chaos: 42s, quiet: 30s }
+                        faults: [{ at: 1s, isolation: { nodes: [server] } }]
+                        """);
+        var story = new Story().writes(0, 5, OK).writes(30, 40, OK).fault("isolation", 40, 42);
+        assertThat(story.writes(42, 43, OK).answer(72)).contains(Answer.HELD);
+        assertThat(story.check(varied, 72).judge(true)).isEmpty();
+    }
+
+    @Test
+    void silenceIsNoFindingUnlessItBeginsWithTheLastFault() {
+        var early = new Story().writes(0, 5, OK).fault("isolation", 10, 12);
+        var late = afterFault().writes(12, 50, OK);
+        var verifier = afterFault().writes(12, 90, OK).call("reader", 20, 21, "read x", OK);
+        var leader =
+                afterFault()
+                        .writes(12, 90, OK)
+                        .call("member", 1, 2, "acquire l", OK)
+                        .call("member", 13, 14, "release l", OK);
+        for (var story : List.of(early, late, verifier, leader)) {
+            assertThat(story.answer(90)).isEmpty();
+            assertThat(story.check(DEFAULT, 90).found()).isEmpty();
+        }
+        assertThat(afterFault().writes(10, 11, OK).finding(90)).contains("from 10.100s to 90.000s");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"add s a, list s server", "transaction d append x 1, transaction d read x"})
+    void finalReadsShowOnlyThatReadsHaveRecovered(String write, String read) {
+        var text =
+                """
+                apiVersion: faultline/v2
+                name: s
+                programs: { server: { main: io.faultline.scenario.DefectiveShop } }
+                clients:
+                  client:
+                    http: { hosts: server, port: 80 }
+                    write: { post: /, body: $id }
+                    list: { get: / }
+                phases: { warmup: 0s, chaos: 12s, quiet: 8s, verify: 5s }
+                faults: [{ at: 1s, isolation: { nodes: [server] } }]
+                """;
+        var story = new Story().calls(0, 10, write, OK).fault("isolation", 10, 12);
+        assertThat(story.check(parse(text), 25).judge(true)).isEmpty();
+        var check = story.calls(20, 25, read, "returned []").check(parse(text), 25);
+        assertThat(check.judge(true).orElseThrow())
+                .returns("reads make progress", Judgement::name)
+                .returns(Answer.HELD, Judgement::answer);
+        assertThat(check.judge(false)).isEmpty();
+        assertThat(story.check(parse(text + "expect: { progress: 5s }"), 25).judge(true))
+                .map(Judgement::answer)
+                .contains(Answer.INCONCLUSIVE);
+        assertThat(story.calls(12, 13, write, ERROR).check(parse(text), 25).judge(true)).isEmpty();
+    }
+
+    @Test
+    void aClientThatHasEndedMustHaveCompletedItsWork() {
+        var story = afterFault().call("other", 20, 21, "read x", OK).finishes("other", 22);
+        assertThat(story.at(13, "client", new ProgramExited(0)).answer(90)).contains(Answer.HELD);
+        assertThat(story.writes(11, 12, ERROR).answer(90)).isEmpty();
+        var crashed = afterFault().call("other", 20, 21, "read x", OK).finishes("other", 22);
+        assertThat(crashed.at(13, "client", new ProgramExited(1)).answer(90)).isEmpty();
+    }
+
+    @Test
+    void aCallWithoutAnOutcomeIsNeverHeldAndViolatesIfTheClientHasThreads() {
+        var story = afterFault().writes(12, 13, OK).calls(15, 60, "read x", OK);
+        assertThat(story.answer(60)).contains(Answer.HELD);
+        assertThat(story.call("client", 14, "write x 2").answer(60)).isEmpty();
+        assertThat(story.strictly(60).finding()).startsWith("client reported no outcome of");
+        assertThat(story.call("client", 1.05, 1.5, "read x", OK).answer(60))
+                .contains(Answer.VIOLATED);
+    }
+
+    @Test
+    void aClientWithThreadsMayOmitTheOutcomeOfACallThatItRepeats() {
+        var story =
+                afterFault()
+                        .call("client", 1.05, 1.5, "read x", OK)
+                        .call("client", 11, "write x 2");
+        assertThat(story.writes(13, 20, OK).calls(13, 90, "read x", OK).answer(90)).isEmpty();
+    }
+
+    @Test
+    void aDeclaredClientWaitsUntilItReportsAnOutcome() {
+        var declared =
+                parse(
+                        """
+                        apiVersion: faultline/v2
+                        name: s
+                        programs: { server: { main: io.faultline.scenario.DefectiveShop } }
+                        clients:
+                          client:
+                            http: { hosts: server, port: 80 }
+                            write: { post: /, body: $id }
+                            list: { get: / }
+                        phases: { chaos: 10m, quiet: 10s, verify: 10s }
+                        faults: [{ at: 1s, isolation: { nodes: [server] } }]
+                        """);
+        var story = afterFault().writes(12, 13, OK).calls(15, 60, "read x", OK);
+        assertThat(story.check(declared, 60).judge(true).map(Judgement::answer))
+                .contains(Answer.HELD);
+        story.call("client", 14, "write x 2");
+        assertThat(story.check(declared, 60).judge(true).map(Judgement::answer))
+                .contains(Answer.VIOLATED);
+    }
+
+    @Test
+    void everySeriesMustSucceedAfterTheLastFault() {
+        var story = afterFault().writes(12, 20, OK).fault("isolation", 20, 22);
+        assertThat(story.answer(60)).isEmpty();
+        assertThat(story.strictly(60).finding())
+                .isEqualTo("no call succeeded after the last fault");
+        assertThat(story.calls(22, 60, "read x", OK).answer(60)).isEmpty();
+        assertThat(story.strictly(60).answer()).isEqualTo(Answer.INCONCLUSIVE);
+        assertThat(story.strictly(60).finding()).startsWith("client had no successful write");
+        assertThat(story.writes(30, 60, OK).answer(60)).contains(Answer.HELD);
+        assertThat(story.strictly(60).answer()).isEqualTo(Answer.HELD);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"12, ", "20, ", "55, HELD"})
+    void workingReadsDoNotHideWritesThatAreAlwaysRefused(int since, Answer answer) {
+        var story = afterFault().writes(12, since, OK).writes(since, 60, "was refused: read-only");
+        assertThat(story.calls(12, 60, "read x", OK).answer(60))
+                .isEqualTo(Optional.ofNullable(answer));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"returned, HELD", "has no answer: closed, VIOLATED"})
+    void anotherHolderDoesNotHideAcquiresThatFail(String outcome, Answer answer) {
+        var story =
+                afterFault()
+                        .writes(12, 120, OK)
+                        .calls(1, 2, "acquire l", OK)
+                        .calls(2, 3, "release l", OK);
+        for (int time = 12; time < 120; time += 2) {
+            story.call("holder", time, time + 0.1, "acquire l", OK);
+            story.call("holder", time + 1, time + 1.1, "release l", OK);
+            story.call("client", time + 1.2, time + 1.3, "acquire l", outcome);
+            if (outcome.equals(OK)) {
+                story.call("client", time + 1.4, time + 1.5, "release l", OK);
+            }
+        }
+        assertThat(story.answer(120)).contains(answer);
+        assertThat(story.strictly(120).answer()).isEqualTo(answer);
+    }
+
+    @Test
+    void byDefaultAnAcquireMayTimeOutWhileTheLockIsHeld() {
+        var story =
+                afterFault()
+                        .call("holder", 1, 2, "acquire l", OK)
+                        .calls(12, 90, "acquire l", ERROR);
+        assertThat(story.answer(90)).isEmpty();
+        assertThat(story.finding(90)).contains("78 calls failed");
+    }
+
+    @Test
+    void aSuccessOnAnyLockShowsThatAClientHasRecovered() {
+        var story = afterFault().writes(12, 60, OK).calls(1, 2, "acquire a", OK);
+        assertThat(story.answer(60)).isEmpty();
+        assertThat(story.calls(20, 21, "acquire b", OK).answer(60)).contains(Answer.HELD);
+    }
+
+    @Test
+    void aWorkerThatWaitsForItsNextItemNeedNotWrite() {
+        var story =
+                afterFault()
+                        .call("producer", 12, 12.5, "add q a", OK)
+                        .finishes("producer", 13)
+                        .call("client", 13, 14, "take q", "returned a")
+                        .writes(14, 15, OK)
+                        .call("client", 15, "take q");
+        assertThat(story.answer(60)).contains(Answer.HELD);
+    }
+
+    @Test
+    void byDefaultALockMayOutliveItsHolder() {
+        var story =
+                afterFault()
+                        .call("holder", 1, 2, "acquire l", OK)
+                        .at(11, "holder", new ProgramExited(1))
+                        .call("client", 14, "acquire l");
+        assertThat(story.answer(70)).isEmpty();
+        assertThat(story.finding(70)).contains("its lease may not have expired");
+        assertThat(story.strictly(70).answer()).isEqualTo(Answer.VIOLATED);
+        assertThat(story.call("holder", 3, 4, "release l", OK).answer(70))
+                .contains(Answer.VIOLATED);
+    }
+
+    @Test
+    void aClientWithAPortDoesNotSuspendTheCheck() {
+        var late = afterFault().writes(10, 50, ERROR).writes(50, 70, OK);
+        late.at(55, "other", new ProgramStarted(1)).at(55, "other", new PortOpened(80));
+        assertThat(late.answer(70)).contains(Answer.HELD);
+        assertThat(late.call("other", 56, 57, "read x", OK).answer(70)).contains(Answer.VIOLATED);
+        var early =
+                afterFault()
+                        .at(0, "other", new ProgramStarted(1))
+                        .at(0, "other", new PortOpened(80))
+                        .call("other", 1, 2, "read x", OK)
+                        .at(15, "other", new ProgramExited(0))
+                        .writes(12, 20, OK);
+        assertThat(early.answer(20)).contains(Answer.HELD);
+        assertThat(early.writes(20, 70, ERROR).answer(70)).isEmpty();
+        assertThat(early.finding(70)).contains("may have served the others");
+        assertThat(early.strictly(70).answer()).isEqualTo(Answer.VIOLATED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "returned false, HELD",
+        "was refused: POST shop:80/orders got status 409, ",
+        "was refused: POST shop:80/orders got status 503, VIOLATED",
+        "was refused: POST shop:80/orders could not connect, VIOLATED",
+        "was refused: java.net.ConnectException, VIOLATED"
+    })
+    void aRefusalIsAResponseUnlessTheServiceIsUnavailable(String outcome, Answer answer) {
+        assertThat(afterFault().calls(10, 60, "swap x 1 2", outcome).answer(60))
+                .isEqualTo(Optional.ofNullable(answer));
+    }
+
+    @Test
+    void aClientMayWaitForALockOnlyWhileItIsHeld() {
+        var story =
+                afterFault()
+                        .writes(12, 13, OK)
+                        .call("holder", 1, 2, "acquire l", OK)
+                        .call("client", 14, "acquire l");
+        assertThat(story.answer(90)).isEmpty();
+        assertThat(story.call("holder", 40, 41, "release l", OK).judgement(90).finding())
+                .startsWith("client had no successful call on lock l from 40.000s to 90.000s");
+    }
+
+    @Test
+    void aBlockedTakeHoldsOnlyIfItsQueueIsEmpty() {
+        var story =
+                afterFault()
+                        .calls(12, 13, "add q a", OK)
+                        .call("consumer", 13, 14, "take q", "returned a")
+                        .call("consumer", 15, "take q")
+                        .finishes("client", 30);
+        assertThat(story.answer(60)).contains(Answer.HELD);
+        assertThat(story.calls(20, 21, "add q b", OK).answer(60)).isEmpty();
+    }
+
+    @Test
+    void aStandbyThatAlwaysFailsIsNoViolation() {
+        var story = afterFault().writes(12, 60, OK);
+        for (int time = 0; time < 60; time++) {
+            story.call("standby", time, time + 0.1, "write x 1", ERROR);
+        }
+        assertThat(story.answer(60)).isEmpty();
+    }
+
+    @Test
+    void aStallThatTheRunIsTooShortToDecideIsOnlyAFinding() {
+        var story = afterFault().writes(10, 20, ERROR).call("other", 13, 14, "read x", OK);
+        var check = story.check(DEFAULT, 20);
+        assertThat(check.judge(true)).isEmpty();
+        assertThat(check.found().orElseThrow().sentence())
+                .contains("8 calls failed", "progress is undecided, because 30.100s is allowed");
+        assertThat(check.found().orElseThrow().forbidden()).isEmpty();
+        assertThat(afterFault().writes(10, 20, OK).check(DEFAULT, 20).found()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"15, 30, HELD", "19, 30, VIOLATED", "15, 15, INCONCLUSIVE", "12, 12, INCONCLUSIVE"})
+    void aConfiguredBoundIsExactAndMustBeTested(int recovery, int end, Answer answer) {
+        var story = afterFault("wipe").writes(10, recovery, ERROR).writes(recovery, end, OK);
+        assertThat(story.check(STRICT, end).judge(true).map(Judgement::answer)).contains(answer);
+    }
+
+    @Test
+    void theCheckCanBeTurnedOff() {
+        var off = scenario("{ progress: off }");
+        var trace = afterFault().trace();
+        assertThat(ClientProgressCheck.of(off, trace, ClientHistory.of(trace), SimTime.ZERO))
+                .isEmpty();
+        assertThat(off.expect().isEmpty()).isTrue();
+        assertThat(STRICT.expect().isEmpty()).isFalse();
+        assertThat(parse(ScenarioWriter.write(off))).isEqualTo(off);
+    }
+
+    @Test
+    void theSettingMustBePositiveAndRequiresPrograms() {
+        assertThatThrownBy(() -> scenario("{ progress: 0s }")).hasMessageContaining("progress");
+        var model =
+                """
+                apiVersion: faultline/v2
+                name: s
+                topology: { partitions: 3 }
+                phases: { chaos: 1s }
+                expect: { progress: 5s }
+                """;
+        assertThatThrownBy(() -> parse(model)).hasMessageContaining("'progress' requires programs");
+    }
+}

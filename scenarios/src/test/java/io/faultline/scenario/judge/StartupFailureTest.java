@@ -1,0 +1,70 @@
+package io.faultline.scenario.judge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.observation.Observed.FaultInjected;
+import io.faultline.model.observation.Observed.NodeCrashed;
+import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.model.observation.ProgramObserved.ProgramExited;
+import io.faultline.model.observation.ProgramObserved.ProgramStarted;
+import io.faultline.report.TraceBuilder;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+
+/// Which programs never got to work.
+class StartupFailureTest {
+
+    private static final FaultInjected FAULT = new FaultInjected(0, "crash", "", List.of());
+
+    /// A program has ended with an error.
+    private static TraceBuilder failed() {
+        return new TraceBuilder().by("it", 1, new ProgramStarted(1), new ProgramExited(1));
+    }
+
+    @Test
+    void thoseThatFailAndStayDown() {
+        assertThat(StartupFailure.all(failed().build())).hasSize(1);
+        assertThat(StartupFailure.all(failed().by("faults", 2, FAULT).build())).hasSize(1);
+    }
+
+    @Test
+    void notThoseThatWorkWhenTheyAreStartedAgain() {
+        assertThat(StartupFailure.all(again().build())).isEmpty();
+        assertThat(StartupFailure.all(again().by("it", 3, new ProgramExited(0)).build())).isEmpty();
+        var crash = new NodeCrashed(new NodeId("it"));
+        assertThat(StartupFailure.all(again().by("it", 3, crash).build())).isEmpty();
+        assertThat(StartupFailure.all(again().by("it", 3, new ProgramExited(1)).build()))
+                .hasSize(1);
+    }
+
+    /// It is started again after the first fault.
+    private static TraceBuilder again() {
+        return failed().by("faults", 2, FAULT).by("it", 2, new ProgramStarted(2));
+    }
+
+    @Test
+    void notThoseThatFailAfterAFault() {
+        var trace = new TraceBuilder().by("faults", 0, FAULT).by("it", 1, new ProgramExited(1));
+        assertThat(StartupFailure.all(trace.build())).isEmpty();
+    }
+
+    /// It may say goodbye after that.
+    @Test
+    void sayWhichExceptionEndedThem() {
+        var trace =
+                new TraceBuilder()
+                        .by("it", 1, new ProgramStarted(1))
+                        .by("it", 1, printed("starts"), printed("IOException: no such disk"))
+                        .by("it", 1, printed("\tat Disk.open(Disk.java:7)"), printed("stopped"))
+                        .by("it", 1, new ProgramExited(1));
+        assertThat(StartupFailure.all(trace.build()).getFirst().sentence())
+                .endsWith("with exit code 1: IOException: no such disk; last: stopped");
+    }
+
+    private static Printed printed(String line) {
+        return new Printed(line, true);
+    }
+}

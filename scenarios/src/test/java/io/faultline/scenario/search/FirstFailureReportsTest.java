@@ -1,0 +1,84 @@
+package io.faultline.scenario.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.scenario.campaign.Campaign;
+import io.faultline.scenario.campaign.LocalEngine;
+import io.faultline.scenario.campaign.Lossy;
+import io.faultline.scenario.campaign.RunLog;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// The pages of first failures.
+class FirstFailureReportsTest {
+
+    @TempDir private Path folder;
+
+    /// All files that a search leaves there, with what is in them.
+    private SortedMap<String, String> pages(int threads) throws IOException {
+        var place = Files.createDirectory(folder.resolve("with-" + threads));
+        var engine = new LocalEngine(threads);
+        var timelines = new FirstFailureReports(place, "test");
+        engine.showTo(timelines::look);
+        var search = new Search(Lossy.plan("1..40"));
+        try (var log = RunLog.open(folder.resolve(threads + ".ndjson"))) {
+            var ending = new Campaign(search, log, engine, Optional.empty()).run();
+            var report = new SearchReport(search, ending, "test");
+            timelines.keep(report);
+            for (var group : report.groups()) {
+                var link = FirstFailureReports.page(group.getValue().seed());
+                assertThat(new SearchPage(report, Optional.of(place), Optional.empty()).html())
+                        .contains("<a href=\"" + link + "\">");
+            }
+        }
+        var pages = new TreeMap<String, String>();
+        try (var files = Files.walk(place)) {
+            for (var file : files.filter(Files::isRegularFile).toList()) {
+                pages.put(place.relativize(file).toString(), Files.readString(file));
+            }
+        }
+        FirstFailureReports.delete(place);
+        assertThat(place).isEmptyDirectory();
+        return pages;
+    }
+
+    @Test
+    void eachKindOfFailureHasThatOfItsFirstSeedHoweverManyRunsAreMadeAtOnce() throws IOException {
+        var alone = pages(1);
+        assertThat(alone).isNotEmpty().allSatisfy((_, page) -> assertThat(page).contains("lossy"));
+        assertThat(pages(4)).isEqualTo(alone);
+    }
+
+    @Test
+    void aFailureThatWasWrittenButNotCountedSurvivesAnInterrupt() throws IOException {
+        var engine = new LocalEngine(1);
+        var timelines = new FirstFailureReports(folder, "test");
+        var search = new Search(Lossy.plan("1..40"));
+        try (var log = RunLog.open(folder.resolve("runs.ndjson"))) {
+            var campaign = new Campaign(search, log, engine, Optional.empty());
+            var failures = new ArrayList<Long>();
+            engine.showTo((record, run) -> {
+                timelines.look(record, run);
+                if (!record.signature().isClean()) {
+                    failures.add(record.seed());
+                    campaign.interrupt();
+                }
+            });
+            var report = new SearchReport(search, campaign.run(), "test");
+            timelines.keep(report);
+
+            assertThat(report.groups()).isEmpty();
+            assertThat(folder.resolve(FirstFailureReports.page(failures.getFirst())))
+                    .isRegularFile();
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package io.faultline.scenario.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/// Pages about work that goes on.
+class InterimReportWriterTest {
+
+    private static final Duration SOON = Duration.ofNanos(1);
+
+    @TempDir private Path folder;
+
+    @Test
+    void thePageFollowsTheWorkAndIsLeftAloneWhenThatIsOver() throws Exception {
+        var page = folder.resolve("summary.html");
+        var written = new Semaphore(0);
+        var first = new CountDownLatch(1);
+        var made = new AtomicInteger();
+        try (var _ =
+                new InterimReportWriter(
+                        page,
+                        () -> {
+                            written.release();
+                            return "page " + made.incrementAndGet();
+                        },
+                        first::countDown,
+                        SOON)) {
+            first.await();
+            assertThat(page).content().startsWith("page ");
+            written.acquire(3);
+        }
+        assertThat(page).hasContent("page " + made);
+        try (var files = Files.list(folder)) {
+            assertThat(files).containsExactly(page);
+        }
+    }
+
+    @Test
+    void workThatIsSoonOverHasNone() throws IOException {
+        new InterimReportWriter(folder.resolve("summary.html"), () -> "page", () -> {}).close();
+        assertThat(folder).isEmptyDirectory();
+    }
+}

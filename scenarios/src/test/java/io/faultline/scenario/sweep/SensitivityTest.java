@@ -1,0 +1,100 @@
+package io.faultline.scenario.sweep;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.faultline.scenario.sweep.Sensitivity.Pair;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.function.ToDoubleFunction;
+
+/// Against functions whose indices can be calculated by hand.
+class SensitivityTest {
+
+    private static final List<SequencedMap<String, String>> GRID =
+            Sampler.GRID.points(
+                    List.of(Axis.parse("a=0,1,2"), Axis.parse("b=0,1,2"), Axis.parse("c=0,1")), 1);
+
+    private static double value(SequencedMap<String, String> cell, String path) {
+        return Double.parseDouble(cell.get(path));
+    }
+
+    private static Sensitivity of(
+            List<SequencedMap<String, String>> cells,
+            ToDoubleFunction<SequencedMap<String, String>> function) {
+        return Sensitivity.of(cells, cells.stream().mapToDouble(function).toArray()).orElseThrow();
+    }
+
+    /// Var(2a) : Var(b) is 4 : 1.
+    @Test
+    void whatAddsUpHasPartsThatAddUpAndNothingTogether() {
+        var influence = of(GRID, cell -> 2 * value(cell, "a") + value(cell, "b"));
+        assertThat(influence.settings().get("a")).isCloseTo(0.8, within(1e-9));
+        assertThat(influence.settings().get("b")).isCloseTo(0.2, within(1e-9));
+        assertThat(influence.settings()).containsEntry("c", 0.0);
+        assertThat(influence.together()).isEmpty();
+    }
+
+    /// With (a − 1)(b − 1), neither does anything on its own.
+    @Test
+    void whatIsDueToTwoTogetherIsDueToEach() {
+        var influence = of(GRID, cell -> (value(cell, "a") - 1) * (value(cell, "b") - 1));
+        assertThat(influence.settings().get("a")).isCloseTo(1, within(1e-9));
+        assertThat(influence.settings().get("b")).isCloseTo(1, within(1e-9));
+        assertThat(influence.together()).singleElement().isEqualTo(new Pair("a", "b", 1));
+    }
+
+    /// As where a time-out has to be longer than another one.
+    @Test
+    void aGridWithHolesTellsTheSame() {
+        var cells = GRID.stream().filter(cell -> value(cell, "a") <= value(cell, "b")).toList();
+        var influence = of(cells, cell -> value(cell, "b"));
+        assertThat(influence.settings()).containsEntry("a", 0.0).containsEntry("c", 0.0);
+        assertThat(influence.settings().get("b")).isGreaterThan(0.5);
+    }
+
+    @Test
+    void aNumberThatIsTheSameEverywhereDependsOnNothing() {
+        assertThat(Sensitivity.of(GRID, new double[GRID.size()])).isEmpty();
+    }
+
+    /// Ten walks of fifteen steps, where the grid has 14 348 907 cells.
+    @Test
+    void aFewWalksFindTheSettingsThatMatter() {
+        var axes =
+                "abcdefghijklmno".chars().mapToObj(c -> Axis.parse((char) c + "=0,1,2")).toList();
+        var cells = Sampler.MORRIS.points(axes, 7);
+        assertThat(cells).hasSizeBetween(150, 160);
+        var influence = of(cells, cell -> 3 * value(cell, "c") + value(cell, "k"));
+        assertThat(influence.settings()).hasSize(15);
+        influence
+                .settings()
+                .forEach((path, share) -> {
+                    switch (path) {
+                        case "c" -> assertThat(share).isGreaterThan(0.6);
+                        case "k" -> assertThat(share).isBetween(0.02, 0.3);
+                        default -> assertThat(share).as(path).isZero();
+                    }
+                });
+        assertThat(Sampler.MORRIS.points(axes, 7)).isEqualTo(cells);
+        assertThat(Sampler.MORRIS.points(axes, 8)).isNotEqualTo(cells);
+    }
+
+    /// Each cell differs from the one before in one setting, but where a walk begins.
+    @Test
+    void oneSettingChangesAtATime() {
+        var axes = List.of(Axis.parse("a=1..9:9"), Axis.parse("b=1..9:9"), Axis.parse("c=1..9:9"));
+        var cells = Sampler.MORRIS.points(axes, 1);
+        long steps = 0;
+        for (int i = 1; i < cells.size(); i++) {
+            var one = new LinkedHashMap<>(cells.get(i));
+            one.entrySet().removeAll(cells.get(i - 1).entrySet());
+            steps += one.size() == 1 ? 1 : 0;
+        }
+        assertThat(steps).isGreaterThanOrEqualTo(cells.size() - 12);
+    }
+}

@@ -1,0 +1,85 @@
+package io.faultline.scenario.tune;
+
+import static io.faultline.scenario.tune.Trials.needless;
+import static io.faultline.scenario.tune.Trials.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.report.metric.Measurement;
+import io.faultline.scenario.campaign.Seeds;
+import io.faultline.scenario.sweep.ParameterSweep;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+class HoldoutValidationTest {
+
+    private static final int RUNS = 20;
+
+    private static TuningCandidate trial(Map<String, Measurement> run) {
+        return trial(run, run);
+    }
+
+    /// @param last the last of the runs, which all others are unlike
+    private static TuningCandidate trial(
+            Map<String, Measurement> run, Map<String, Measurement> last) {
+        var trial = Trials.of("");
+        IntStream.range(0, RUNS).forEach(seed -> trial.add(seed, 0, seed < RUNS - 1 ? run : last));
+        return trial;
+    }
+
+    private static HoldoutValidation proof(
+            String goal, TuningCandidate today, TuningCandidate best) {
+        var plan =
+                new Tuner.Plan(
+                        new ParameterSweep.Plan(
+                                "made-up", List.of(), List.of(), 0, Seeds.from(1, RUNS)),
+                        List.of(TuningGoal.parse(goal)),
+                        TuningObjective.parseAll(List.of("mistakes"), false),
+                        Seeds.from(100, RUNS),
+                        false);
+        return HoldoutValidation.of(today, best, plan);
+    }
+
+    @Test
+    void whatReachesAGoalThatTodaysMissIsBetter() {
+        var proof =
+                proof("detection.latency p99<4s", trial(run(0, 0, 5000)), trial(run(0, 0, 3000)));
+        assertThat(proof.verdict()).isEqualTo(Verdict.BETTER);
+        assertThat(proof.gain()).contains("detection.latency p99 5.000s → 3.000s");
+    }
+
+    @Test
+    void whatReachesItByNeedlessFailoversIsNotSimplyBetter() {
+        var proof =
+                proof(
+                        "detection.latency p99<4s",
+                        trial(needless(0, 0, 5000)),
+                        trial(needless(1, 0, 3000)));
+        assertThat(proof.verdict()).isEqualTo(Verdict.MIXED);
+        assertThat(proof.price()).contains("unnecessary.failures 0 → 1");
+    }
+
+    /// The mean of the runs' percentiles is 3.95 s, but one of twenty detections takes 5 s.
+    @Test
+    void aGoalIsComparedByTheNumberThatItIsJudgedBy() {
+        var best = trial(run(0, 0, 3895), run(0, 0, 5000));
+        var proof = proof("detection.latency p99<4s", trial(run(0, 0, 9000)), best);
+        assertThat(proof.missed()).contains(TuningGoal.parse("detection.latency p99<4s"));
+        assertThat(proof.verdict()).isEqualTo(Verdict.UNSURE);
+        assertThat(proof.differences().getFirst().to()).isEqualTo(5e9);
+        assertThat(proof.differences().getFirst().from()).isEqualTo(9e9);
+    }
+
+    /// One run of twenty is slower today, which a swap of that pair takes back.
+    @Test
+    void oneSlowRunShowsNothing() {
+        var today = trial(run(0, 0, 3000), run(0, 0, 5000));
+        var proof = proof("detection.latency p99<4s", today, trial(run(0, 0, 3000)));
+        assertThat(proof.gain()).isEmpty();
+        assertThat(proof.verdict()).isEqualTo(Verdict.UNSURE);
+    }
+}

@@ -1,0 +1,71 @@
+package io.faultline.scenario.tune;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.faultline.report.metric.Samples;
+import io.faultline.scenario.compare.ComparedMetric;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+
+class PooledComparisonTest {
+
+    private static final ComparedMetric MEDIAN = new ComparedMetric("detection.latency p50");
+
+    /// Runs with ten normal samples of 1 s ± 100 ms each.
+    private static List<Samples> runs(int count, double shift, Random random) {
+        return IntStream.range(0, count)
+                .mapToObj(_ ->
+                        Samples.of(
+                                random.doubles(10)
+                                        .map(_ -> 1e9 + shift + 1e8 * random.nextGaussian())
+                                        .mapToLong(Math::round)
+                                        .toArray()))
+                .toList();
+    }
+
+    /// The median of a normal sample deviates by √(π/2) times as much as its mean: here by 4 ms on
+    /// each side, so that the change is known to ± 11 ms.
+    @Test
+    void theIntervalIsThatOfTheNormalDistribution() {
+        var random = new Random(1);
+        var found = PooledComparison.of(MEDIAN, runs(100, 0, random), runs(100, 5e7, random));
+        var interval = found.interval().orElseThrow();
+        assertThat(interval.low()).isLessThan(5e7);
+        assertThat(interval.high()).isGreaterThan(5e7);
+        double half = 1.96 * 1e8 * Math.sqrt(Math.PI / 2 * 2 / 1000);
+        assertThat((interval.high() - interval.low()) / 2).isCloseTo(half, within(0.3 * half));
+        assertThat(found.chance()).isLessThan(0.002);
+    }
+
+    /// Of a hundred comparisons of equal settings, more than eleven have a chance below 5 % in
+    /// fewer than one of two hundred cases.
+    @Tag("slow")
+    @Tag("statistics")
+    @Test
+    void equalSettingsSeldomDiffer() {
+        var random = new Random(2);
+        long wrong =
+                IntStream.range(0, 100)
+                        .mapToDouble(_ ->
+                                PooledComparison.of(MEDIAN, runs(8, 0, random), runs(8, 0, random))
+                                        .chance())
+                        .filter(chance -> chance < 0.05)
+                        .count();
+        assertThat(wrong).isLessThanOrEqualTo(11);
+    }
+
+    /// Twenty samples know nothing of the hundredth that exceeds the 99th percentile.
+    @Test
+    void aPercentileWithoutSamplesBeyondItHasNoInterval() {
+        var random = new Random(3);
+        var rare = new ComparedMetric("detection.latency p99");
+        assertThat(PooledComparison.of(rare, runs(2, 0, random), runs(2, 5e7, random)).interval())
+                .isEmpty();
+    }
+}

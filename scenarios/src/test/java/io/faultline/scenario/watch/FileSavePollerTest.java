@@ -1,0 +1,89 @@
+package io.faultline.scenario.watch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+
+/// What counts as saved. No time passes: each look is a call.
+class FileSavePollerTest {
+
+    private static final int MANY = 20;
+
+    @TempDir private Path folder;
+    private Path file;
+    private FileSavePoller saves;
+
+    @BeforeEach
+    void watch() throws IOException {
+        file = Files.writeString(folder.resolve("a.yaml"), "first");
+        saves = new FileSavePoller(file);
+    }
+
+    /// How often it says that something was saved, in many looks.
+    private long said() {
+        long said = 0;
+        for (int i = 0; i < MANY; i++) {
+            said += saves.look() ? 1 : 0;
+        }
+        return said;
+    }
+
+    @Test
+    void aFileThatIsWrittenIntoIsSavedOnceItIsAtRest() throws IOException {
+        assertThat(said()).isZero();
+        Files.writeString(file, "half");
+        assertThat(saves.look()).isFalse();
+        Files.writeString(file, "all of it");
+        assertThat(saves.look()).isFalse();
+        assertThat(said()).isEqualTo(1);
+    }
+
+    @Test
+    void anotherFileMayTakeItsPlaceAfterAMomentWithoutAny() throws IOException {
+        var other = Files.writeString(folder.resolve("a.yaml~"), "first");
+        Files.setLastModifiedTime(other, Files.getLastModifiedTime(file));
+        Files.delete(file);
+        assertThat(saves.look()).isFalse();
+        assertThat(saves.look()).isFalse();
+        Files.move(other, file, StandardCopyOption.ATOMIC_MOVE);
+        assertThat(said()).isEqualTo(1);
+    }
+
+    @Test
+    void aMomentOfAnEmptyFileIsNoSave() throws IOException {
+        Files.writeString(file, "");
+        for (int i = 0; i < 3; i++) {
+            assertThat(saves.look()).isFalse();
+        }
+        Files.writeString(file, "second");
+        assertThat(said()).isEqualTo(1);
+    }
+
+    @Test
+    void whatStaysAwayIsGoneAndMayComeBack() throws IOException {
+        Files.delete(file);
+        assertThat(said()).isEqualTo(1);
+        Files.writeString(file, "first");
+        assertThat(said()).isEqualTo(1);
+    }
+
+    @Test
+    void filesBesideItCountAsWell() throws IOException {
+        var other = Files.writeString(folder.resolve("rtt.csv"), "a,b");
+        saves.beside(List.of(other));
+        assertThat(said()).isZero();
+        Files.writeString(other, "a,b,c");
+        assertThat(said()).isEqualTo(1);
+        saves.beside(List.of());
+        Files.writeString(other, "a");
+        assertThat(said()).isZero();
+    }
+}

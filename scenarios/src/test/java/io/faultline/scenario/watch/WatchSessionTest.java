@@ -1,0 +1,149 @@
+package io.faultline.scenario.watch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.faultline.scenario.Judge;
+import io.faultline.scenario.ScenarioParser;
+import io.faultline.scenario.Source;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.Timeout.ThreadMode;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+
+/// A scenario that is saved again and again, and who gets to see it.
+@Timeout(value = 1, unit = TimeUnit.MINUTES, threadMode = ThreadMode.SEPARATE_THREAD)
+class WatchSessionTest {
+
+    private static final String TEXT =
+            """
+            apiVersion: faultline/v2
+            name: small
+            topology: { partitions: 3 }
+            protocol: { detector: { kind: heartbeat-timeout, heartbeat: 1s, suspect: 3s, failure: 9s } }
+            phases: { chaos: 10s }
+            expect: { never: [quorum-lost] }
+            """;
+
+    private static final String ENDLESS =
+            TEXT.replace("chaos: 10s", "chaos: 400000h") + "limits: { events: 1000000000000 }\n";
+
+    @TempDir private Path folder;
+    private final BlockingQueue<String> said = new LinkedBlockingQueue<>();
+    private Path file;
+    private WatchSession watching;
+
+    @BeforeEach
+    void watch() throws Exception {
+        file = Files.writeString(folder.resolve("small.yaml"), TEXT);
+        watching = watching(0);
+        assertThat(next()).startsWith("HELD  small (");
+    }
+
+    private WatchSession watching(int port) throws IOException {
+        var subject =
+                new WatchedScenario(
+                        file,
+                        () -> Source.of(file),
+                        source -> new ScenarioParser(Judge.VOCABULARY).read(source, Map.of()),
+                        Optional.empty(),
+                        scenario -> "./faultline run small.yaml --seed " + scenario.seed());
+        return new WatchSession(subject, port, "test", said::add);
+    }
+
+    @AfterEach
+    void end() {
+        watching.close();
+    }
+
+    private String next() throws InterruptedException {
+        return said.poll(1, TimeUnit.MINUTES);
+    }
+
+    private void save(String text) throws IOException {
+        Files.writeString(file, text);
+        watching.look();
+        watching.look();
+    }
+
+    /// What the server answers to a request with some headers.
+    private String ask(String line, String... headers) throws IOException {
+        try (var socket =
+                new Socket(InetAddress.getLoopbackAddress(), watching.address().getPort())) {
+            var request = line + " HTTP/1.1\r\n" + String.join("\r\n", headers);
+            socket.getOutputStream()
+                    .write(
+                            (request + "\r\nConnection: close\r\n\r\n")
+                                    .getBytes(StandardCharsets.UTF_8));
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    private String ask(String path) throws IOException {
+        return ask("GET " + path, "Host: 127.0.0.1:" + watching.address().getPort());
+    }
+
+    @Test
+    void mistakesAreShownAtTheirLinesAboveTheLastRunUntilTheyArePutRight() throws Exception {
+        assertThat(ask("/run")).contains("200 OK", "--seed 1");
+        save(TEXT.replace("partitions: 3", "partitons: 3"));
+        assertThat(next()).startsWith(file + ":3:13: ");
+        assertThat(ask("/")).contains(file + ":3:13: ", "partitons: 3 }", "class=\"violated\"");
+        assertThat(ask("/run")).contains("--seed 1");
+        save(TEXT + "seed: 7\n");
+        assertThat(next()).startsWith("HELD  small (");
+        assertThat(ask("/run")).contains("--seed 7");
+        assertThat(ask("/now?after=0")).contains("\"runs\":2", "\"problems\":\"\"");
+    }
+
+    @Test
+    void aRunWithoutAnEndIsGivenUpWhenTheFileIsSavedAgain() throws Exception {
+        save(ENDLESS);
+        while (!ask("/").contains("of virtual time")) {
+            assertThat(said).as("what has ended").isEmpty();
+        }
+        save(TEXT);
+        assertThat(next()).startsWith("HELD  small (");
+    }
+
+    @Test
+    void onlyItsOwnPagesAndReadersOnThisMachineMayAsk() throws IOException {
+        var host = "127.0.0.1:" + watching.address().getPort();
+        assertThat(ask("GET /", "Host: " + host, "Origin: http://" + host)).contains("200 OK");
+        assertThat(ask("GET /", "Host: localhost:1", "Sec-Fetch-Site: none")).contains("200 OK");
+        for (var others :
+                new String[][] {
+                    {"Host: example.test"},
+                    {"Host: " + host, "Origin: http://example.test"},
+                    {"Host: " + host, "Origin: null"},
+                    {"Host: " + host, "Sec-Fetch-Site: cross-site"},
+                    {"Host: " + host, "Sec-Fetch-Site: same-site"}
+                }) {
+            assertThat(ask("GET /run", others)).contains("403 Forbidden").doesNotContain("small");
+        }
+        assertThat(ask("POST /", "Host: " + host, "Content-Length: 0")).contains("405 ");
+        assertThat(ask("/small.yaml")).contains("404 ");
+    }
+
+    @Test
+    void aPortIsTakenOnce() {
+        assertThatThrownBy(() -> watching(watching.address().getPort()))
+                .isInstanceOf(BindException.class);
+    }
+}
