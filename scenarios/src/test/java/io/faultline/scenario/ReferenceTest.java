@@ -30,7 +30,7 @@ class ReferenceTest {
     private static final String SUBSTITUTES = "substitutes.md";
 
     /// Written by hand.
-    private static final String LAUNCH = "launch.md";
+    private static final List<String> WRITTEN = List.of("launch.md", "samples.md", "luciferase.md");
 
     /// Each is made once for all tests.
     private static final List<ReferencePage> PAGES =
@@ -72,13 +72,18 @@ class ReferenceTest {
                         + "| [substitutes](substitutes.md) | answers of PostgreSQL and Redis beside"
                         + " those of their substitutes |\n"
                         + "| [launch](launch.md) | JVM options, Java agents and subprocesses of"
-                        + " programs |\n");
+                        + " programs |\n"
+                        + "| [samples](samples.md) | encoding of samples in `runs.ndjson` |\n"
+                        + "| [luciferase](luciferase.md) | Luciferase's targets and their"
+                        + " measurements |\n");
         try (var files = Files.list(FOLDER)) {
             assertThat(files.map(file -> file.getFileName().toString()))
                     .filteredOn(name -> name.endsWith(".md"))
+                    .containsAll(WRITTEN)
+                    .filteredOn(name -> !WRITTEN.contains(name))
                     .containsExactlyInAnyOrderElementsOf(
                             Stream.concat(
-                                            Stream.of(INDEX, SCALE, SUBSTITUTES, LAUNCH),
+                                            Stream.of(INDEX, SCALE, SUBSTITUTES),
                                             pages().stream().map(page -> page.name() + ".md"))
                                     .toList());
         }
