@@ -6,8 +6,9 @@ import io.faultline.model.cluster.PartitionId;
 import java.util.List;
 import java.util.Optional;
 
-/// The set of monitors that detect failures on behalf of one controller, such as the coordinator.
-/// Each monitor runs on a node; this interface connects them to the shards and starts them.
+/// The failure detectors that monitor the shards of a modelled cluster for one controller: the
+/// coordinator or elected leader that starts recoveries. The controller uses this interface to give
+/// the detectors their shards, to start them, and to ask how long a shard has been silent.
 public interface HeartbeatListeners {
 
     /// The monitors to which a shard sends heartbeats; none in a group membership protocol.

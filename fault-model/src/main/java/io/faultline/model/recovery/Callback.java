@@ -1,7 +1,8 @@
 package io.faultline.model.recovery;
 
-/// A named action that a component of the [Coordinator] runs as one of the coordinator's events.
-/// The name and subject identify it in the event log.
+/// A deferred task of the [Coordinator], the actor that runs recoveries in a modelled cluster. Its
+/// helper objects are not actors, so they pass a callback to run code later in virtual time. The
+/// name and subject label the task in the event log.
 ///
 /// @param name the description in the event log
 /// @param about the subject, such as a shard

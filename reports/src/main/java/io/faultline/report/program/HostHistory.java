@@ -10,9 +10,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Picks, for a failure report, the earlier log lines of a host that lead up to a given line. These
-/// are the host's last restart, the first and last other messages since then with a similar
-/// identifier (such as a log position), and the first mention of each identifier in the line.
+/// Selects the earlier log lines of a host that explain a suspicious line in a failure report.
+///
+/// The line contains an identifier, such as a transaction id. The selection consists of the host's
+/// last restart and, since then, the first and the last other message with an identifier of the
+/// same form, and the first mention of each such identifier in the suspicious line.
 final class HostHistory {
 
     private static final int FOLLOWED = 6;
