@@ -1,8 +1,11 @@
 package io.faultline.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -18,7 +21,7 @@ import java.util.regex.Pattern;
 
 /// Every `./faultline` command of these pages works as it is printed: a shell runs it with the
 /// packaged jars and default options. It must end with the exit code that its comment names, or
-/// else with 0.
+/// else with 0. On the pages about applications, it must also print what the page shows.
 class DocumentedCommandsTest {
 
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
@@ -28,6 +31,8 @@ class DocumentedCommandsTest {
             Pattern.compile("(?m)(?<=^|^\\$ )\\./faultline .*$|(?<=`)\\./faultline [^`]*");
 
     private static final Pattern EXIT_CODE = Pattern.compile("#.*exit code (\\d+)");
+
+    private static final Path POSTGRES = Path.of("/usr/lib/postgresql/15");
 
     @TempDir private static Path installed;
 
@@ -42,8 +47,7 @@ class DocumentedCommandsTest {
     @Execution(ExecutionMode.CONCURRENT)
     @ValueSource(strings = {"README.md", "docs/guide/applications.md"})
     void everyCommandEndsWithItsExitCode(String page, @TempDir Path checkout) throws Exception {
-        Files.createSymbolicLink(checkout.resolve("faultline"), installed.resolve("faultline"));
-        Files.createSymbolicLink(checkout.resolve("docs"), ROOT.resolve("docs"));
+        link(checkout);
         var commands =
                 COMMAND.matcher(Files.readString(ROOT.resolve(page)))
                         .results()
@@ -52,11 +56,82 @@ class DocumentedCommandsTest {
                         .toList();
         assertThat(commands).hasSizeGreaterThan(3);
         for (var command : commands) {
-            run(command, checkout);
+            var expected = EXIT_CODE.matcher(command);
+            run(command, expected.find() ? Integer.parseInt(expected.group(1)) : 0, checkout);
         }
     }
 
-    private static void run(String command, Path directory)
+    @ParameterizedTest
+    @Tag("slow")
+    @Tag("commands")
+    @ValueSource(
+            strings = {
+                "applications",
+                "client-metrics",
+                "debugging",
+                "guided-search",
+                "logs",
+                "root-cause"
+            })
+    void everyExamplePrintsWhatThePageShows(String page, @TempDir Path checkout) throws Exception {
+        replay(page, checkout);
+    }
+
+    /// Other builds of the servers and interpreters have other timings. The pages show Debian 12's.
+    @ParameterizedTest
+    @Tag("slow")
+    @Tag("commands")
+    @ValueSource(
+            strings = {
+                "application-tutorial",
+                "clients",
+                "clusters",
+                "histories",
+                "languages",
+                "services"
+            })
+    void everyNativeExamplePrintsWhatThePageShows(String page, @TempDir Path checkout)
+            throws Exception {
+        assumeTrue(Files.isDirectory(POSTGRES), "Debian 12's PostgreSQL 15 is not installed");
+        replay(page, checkout);
+    }
+
+    @Test
+    void anOmissionStandsForWholeLinesAndAllOtherLinesMustBeEqual() {
+        var command = new ConsolePage.Command("", 0, "first\n…\nlast\n");
+        assertThat(command.shows("first\nlast\n")).isTrue();
+        assertThat(command.shows("first \nsecond\nthird\nlast\n")).isTrue();
+        assertThat(command.shows("first\nnot last\n")).isFalse();
+        assertThat(command.shows("first\nlast\nmore\n")).isFalse();
+    }
+
+    private static void replay(String page, Path checkout) throws Exception {
+        link(checkout);
+        var steps = ConsolePage.steps(Files.readString(ROOT.resolve("docs/guide/" + page + ".md")));
+        assertThat(steps).hasAtLeastOneElementOfType(ConsolePage.Command.class);
+        for (var step : steps) {
+            switch (step) {
+                case ConsolePage.ShownFile(var name, var content) ->
+                        Files.writeString(checkout.resolve(name), content);
+                case ConsolePage.Command command -> {
+                    var printed = run(command.line(), command.exitCode(), checkout);
+                    assertThat(command.shows(printed))
+                            .as(
+                                    "%s: %s%nshows:%n%s%nprints:%n%s",
+                                    page, command.line(), command.output(), printed)
+                            .isTrue();
+                }
+            }
+        }
+    }
+
+    private static void link(Path checkout) throws IOException {
+        Files.createSymbolicLink(checkout.resolve("faultline"), installed.resolve("faultline"));
+        Files.createSymbolicLink(checkout.resolve("docs"), ROOT.resolve("docs"));
+    }
+
+    /// Returns standard output and error, with the launcher's path as a checkout has it.
+    private static String run(String command, int exitCode, Path directory)
             throws IOException, InterruptedException {
         var builder = new ProcessBuilder("sh", "-c", command).directory(directory.toFile());
         builder.environment().put("FAULTLINE_JAVA_HOME", System.getProperty("java.home"));
@@ -65,9 +140,8 @@ class DocumentedCommandsTest {
         var process = builder.redirectErrorStream(true).start();
         process.getOutputStream().close();
         var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        var expected = EXIT_CODE.matcher(command);
-        assertThat(process.waitFor())
-                .as("%s%n%s", command, said)
-                .isEqualTo(expected.find() ? Integer.parseInt(expected.group(1)) : 0);
+        assertThat(process.waitFor()).as("%s%n%s", command, said).isEqualTo(exitCode);
+        var launcher = directory.relativize(installed).resolve("faultline");
+        return said.replace(launcher.toString(), "./faultline");
     }
 }

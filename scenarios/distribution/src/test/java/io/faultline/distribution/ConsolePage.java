@@ -1,0 +1,53 @@
+package io.faultline.distribution;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// The replayable steps of a manual page: files that it shows under their names, and `console`
+/// blocks with a command and its output.
+final class ConsolePage {
+
+    private static final Pattern STEP =
+            Pattern.compile(
+                    "(?ms)^`([\\w.-]+)`:\\n\\n```\\w+\\n(.*?)^```$|^```console\\n\\$ ([^\\n]+?)(?:"
+                            + " +# exit code (\\d+))?\\n(.*?)^```$");
+
+    private ConsolePage() {}
+
+    sealed interface Step {}
+
+    record ShownFile(String name, String content) implements Step {}
+
+    /// @param output a line `…` stands for any lines
+    record Command(String line, int exitCode, String output) implements Step {
+
+        boolean shows(String printed) {
+            var pattern =
+                    output.lines()
+                            .map(it ->
+                                    it.equals("…")
+                                            ? "(?s:.*\\n)??"
+                                            : Pattern.quote(it.stripTrailing()) + "\\n")
+                            .collect(Collectors.joining());
+            return printed.lines()
+                    .map(it -> it.stripTrailing() + "\n")
+                    .collect(Collectors.joining())
+                    .matches(pattern);
+        }
+    }
+
+    static List<Step> steps(String page) {
+        return STEP.matcher(page).results().map(ConsolePage::step).toList();
+    }
+
+    private static Step step(MatchResult block) {
+        if (block.group(1) != null) {
+            return new ShownFile(block.group(1), block.group(2));
+        }
+        int exitCode = Optional.ofNullable(block.group(4)).map(Integer::parseInt).orElse(0);
+        return new Command(block.group(3), exitCode, block.group(5));
+    }
+}
