@@ -41,8 +41,8 @@
     <format>check</format>
     <format.phase>verify</format.phase>
     <lint.phase>verify</lint.phase>
-    <!-- Tests with this JUnit tag run only in a validation part. -->
-    <excludedGroups>slow</excludedGroups>
+    <!-- Tests tagged slow run only in a validation part, except for a slow class's quick cases. -->
+    <excludedGroups>slow &amp; !quick</excludedGroups>
     <!-- Short test runs finish before C2 compilation pays off. -->
     <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m</test.jit>
     <!-- Long ones gain from C2 if it compiles later, inlines less and skips most loop optimisations. -->

@@ -119,6 +119,7 @@ class ClientProgressTest {
 
     @ParameterizedTest
     @CsvSource({"none, 0", "stale-lock, 3"})
+    @Tag("quick")
     void theCheckAppliesByDefault(String flaw, int exitCode) {
         var run = run(flaw, LOOP, Map.of());
         assertThat(run.result().verdict().exitCode()).as(run::summary).isEqualTo(exitCode);
@@ -157,6 +158,7 @@ class ClientProgressTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("quick")
     void variedLoadMovesCallsFromIdlePeriodsToBursts(boolean isDeclared) {
         long seed =
                 LongStream.range(1, 1000)

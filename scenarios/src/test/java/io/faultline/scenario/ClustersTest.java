@@ -39,6 +39,7 @@ class ClustersTest {
     }
 
     @Test
+    @Tag("quick")
     void aSentinelFailoverLosesTheWritesThatTheIsolatedMasterAcknowledged() {
         var run = example("redis", "sentinel.yaml").run();
 

@@ -42,6 +42,7 @@ class FileSystemSettingTest {
     }
 
     @Test
+    @Tag("quick")
     void onlyPosixLosesTheNameOfASyncedFile() throws IOException {
         assertThat(afterCrashes("")).containsOnly("kept");
         assertThat(afterCrashes("fileSystem: posix")).contains("missing");

@@ -126,6 +126,7 @@ class NativeLibrariesTest {
 
     /// Each line has the time and random bytes that SQLite obtained from the C library.
     @Test
+    @Tag("quick")
     void sqliteSeesTheSimulatedClockAndRandomness() {
         var scenario = bank("wal", "full", "crash");
         var lines = printed(scenario.run(1));

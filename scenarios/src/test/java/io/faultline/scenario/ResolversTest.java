@@ -62,6 +62,7 @@ class ResolversTest {
     }
 
     @Test
+    @Tag("quick")
     void nettyGivesUpOnAResponseThatTakesLongerThanItsTimeout() {
         var fault = "{ at: 0s, for: 20s, dns-delay: { nodes: [app], extra: %s } }";
         assertThat(lookups("vertx", fault.formatted("4s"))).containsOnly(CONNECTED);

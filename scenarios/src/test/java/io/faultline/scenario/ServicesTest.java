@@ -133,6 +133,7 @@ class ServicesTest {
     }
 
     @Test
+    @Tag("quick")
     void anUnsupportedCommandMakesTheRunInconclusiveInsteadOfViolated() {
         var forbidden = "{ by: client, printed: { line: /-ERR/ }, count: 0 }";
         var unsupported = keys("GEOADD places 1 2 x").observed(forbidden).run();

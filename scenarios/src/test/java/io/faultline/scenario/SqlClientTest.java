@@ -83,6 +83,7 @@ class SqlClientTest {
     }
 
     @Test
+    @Tag("quick")
     void aRowThatIsStoredTwiceIsADuplicate() throws IOException {
         var run = run("postgres", "", INSERT + ", ('$id')", SELECT, "");
 

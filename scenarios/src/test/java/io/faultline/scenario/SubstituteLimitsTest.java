@@ -228,6 +228,7 @@ class SubstituteLimitsTest {
     }
 
     @Test
+    @Tag("quick")
     void aTransactionContinuesAfterACommandFails() throws IOException {
         replay(
                         """

@@ -21,6 +21,7 @@ class WriteTrailTest {
     }
 
     @Test
+    @Tag("quick")
     void aDuplicateAfterARetryNamesBothRequestsAndBothCommits() {
         var run = orders().run();
 

@@ -48,6 +48,7 @@ class NativeServerCommandsTest {
     }
 
     @Test
+    @Tag("quick")
     void doctorReportsTheSupervisorAndEveryServer() {
         assertThat(Cli.run("doctor").out())
                 .containsPattern("(?m)^supervisor +available")

@@ -64,6 +64,7 @@ class NetworkFaultResultsTest {
     }
 
     @Test
+    @Tag("quick")
     void logsAndReportNameTheHostsAlsoAfterAnAddressHasChanged() throws IOException {
         var results = folder.resolve("results");
         assertThat(Cli.run("run", scenario(), "--out", results.toString())).returns(1, Cli::code);

@@ -49,6 +49,7 @@ class StallAlignmentTest {
     }
 
     @Test
+    @Tag("quick")
     void runsDivergeWhenTheKillBegins() {
         var kill = "{ at: 1s, kill: { nodes: [host] } }";
         long seed =
