@@ -2,10 +2,11 @@ package java.lang.ref;
 
 import io.faultline.jdk.InPlaceOf;
 
-/// A soft reference that behaves like a weak one, used for the `asType` cache of method handles.
+/// Replaces the soft reference in the JDK's `MethodHandle.asType` cache with a weak reference.
 ///
-/// Soft references are in practice never cleared here, so a handle that the records of all
-/// simulated programs share would retain the classes of a terminated one.
+/// A worker JVM practically never clears soft references. The JDK's method handles for Java records
+/// are shared by all simulated programs, so their caches would keep the classes of a terminated
+/// program in memory.
 @InPlaceOf(value = SoftReference.class, in = "java.lang.invoke.MethodHandle")
 public class ForgetfulReference<T> extends SoftReference<T> {
 

@@ -1,7 +1,8 @@
 package io.faultline.model.detector;
 
-/// The timeout rule of a heartbeat failure detector: how long one shard may be silent before a
-/// watcher suspects it, and declares it failed. The rule may adapt to the heartbeats that it sees.
+/// The timeout rule of a heartbeat failure detector: how long a monitored process (in the model, a
+/// shard) may send no heartbeat before its watcher suspects it, and before it is declared failed.
+/// The rule may adapt to the heartbeats that it sees.
 ///
 /// It is independent of actors and the network. All times are nanoseconds on the watcher's clock.
 public interface Tolerance {

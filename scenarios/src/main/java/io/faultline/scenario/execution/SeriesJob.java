@@ -6,11 +6,11 @@ import io.faultline.scenario.worker.WorkerJob;
 
 import java.util.function.Consumer;
 
-/// Notifies a worker JVM that its next run is the first of many with the same programs, so that its
-/// [LoaderPool] can prepare for reuse.
+/// The first job that a search sends to a worker JVM. It announces many runs of the same programs,
+/// so the worker's [LoaderPool] keeps their loaded classes from the first run for the later ones.
 ///
-/// The worker then no longer counts as fresh, so a run that corrupts it or runs out of memory is
-/// retried in another worker, with ordinary classes.
+/// The worker then no longer counts as unused. If the first run leaves it unusable or runs out of
+/// memory, that run is therefore retried in another worker, without class reuse.
 record SeriesJob() implements WorkerJob<Boolean> {
 
     @Override
