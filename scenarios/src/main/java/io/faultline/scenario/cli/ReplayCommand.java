@@ -5,6 +5,7 @@ import io.faultline.kernel.Trace;
 import io.faultline.model.Kind;
 import io.faultline.report.Narration;
 import io.faultline.report.json.JsonObject;
+import io.faultline.report.text.Launcher;
 import io.faultline.report.text.Printable;
 import io.faultline.report.text.Quantity;
 import io.faultline.scenario.cli.DebugOptions.Replay;
@@ -16,6 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
@@ -175,7 +177,7 @@ final class ReplayCommand implements Callable<Integer> {
                         + run.result().fingerprint()
                         + (expected.isEmpty() ? "" : differs ? "" : ", as recorded"));
         if (differs || !run.held()) {
-            out.println("reproduce: " + run.result().replay());
+            out.println("reproduce: " + Launcher.in(Path.of(""), run.result().replay()));
         }
     }
 
