@@ -96,7 +96,7 @@ class Extras {
     /// Generates the man page from the `--help` text of all commands.
     private static String manual() throws IOException {
         return ".TH FAULTLINE 1\n.SH NAME\n"
-                + "faultline \\- replays failures of partitioned distributed systems\n"
+                + "faultline \\- a deterministic simulator for testing distributed systems\n"
                 + commands(Main.commands()).map(Extras::section).collect(joining())
                 + ".SH ENVIRONMENT\n"
                 + verbatim(variables());

@@ -41,8 +41,8 @@ public record Scenario(
                                 + " a host named after it; default: none")
                 Optional<Programs> programs,
         @Setting(
-                        "HTTP, Kafka and SQL clients of the programs; each runs on a host named"
-                                + " after it; default: none")
+                        "HTTP, Kafka, SQL and Redis clients of the programs; each runs on a host"
+                                + " named after it; default: none")
                 Optional<Clients> clients,
         @Setting(
                         "roles of programs that faults can target, by name, and how each is"

@@ -61,12 +61,12 @@ class ReferenceTest {
         golden(
                 INDEX,
                 "# Reference\n\n"
-                    + "Faultline generates these pages. `faultline help` followed by a page name"
-                    + " prints that page.\n"
-                    + "It also explains a single command, fault or setting: `faultline help"
-                    + " crash`.\n\n"
-                    + "| Page | Content |\n"
-                    + "|---|---|\n"
+                        + "For the pages up to `scenarios`, `faultline help` followed by the page's"
+                        + " name prints that page.\n"
+                        + "It also explains a single command, fault or setting: `faultline help"
+                        + " crash`.\n\n"
+                        + "| Page | Content |\n"
+                        + "|---|---|\n"
                         + rows
                         + "| [scale](scale.md) | measured simulation speed by cluster size |\n"
                         + "| [substitutes](substitutes.md) | answers of PostgreSQL and Redis beside"

@@ -73,7 +73,7 @@ final class WatchCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         if (port < 0 || port > MOST_PORTS) {
             throw new UsageException(
-                    "--port must be between 1 and " + MOST_PORTS + "; got " + port);
+                    "--port must be between 0 and " + MOST_PORTS + "; got " + port);
         }
         try (var _ = new GracefulShutdown(PATIENCE, Thread.currentThread()::interrupt);
                 var watching = new WatchSession(subject(), port, Version.text(), this::say)) {
