@@ -42,8 +42,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Measures and diagnoses a run as its scenario requires. [Checks] turns the results into a
-/// verdict.
+/// Measures and diagnoses a run as its scenario requires. [io.faultline.scenario.judge.RunChecks]
+/// turns the results into a verdict.
 ///
 /// @param scenario what was run
 public record Judge(Scenario scenario) {

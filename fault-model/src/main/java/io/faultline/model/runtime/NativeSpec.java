@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The definition of a native Linux program on a simulated node. The program runs as a real process
-/// under the [Supervisor].
+/// under the [io.faultline.supervisor.Supervisor].
 ///
 /// @param folder the real directory that is the host's root
 /// @param starts as in [ProcessSpec], like `restartAfter`, `stepTime` and `fileSystem`

@@ -190,7 +190,8 @@ final class ShardStatusInvariants {
     }
 
     /// A shard that is declared failed does not come back by itself before its recovery has helped,
-    /// as [Comebacks] defines it. Violated by detector timeouts shorter than a stall.
+    /// as `UnnecessaryFailureTracker` defines it. Violated by detector timeouts shorter than a
+    /// stall.
     ///
     /// How long to wait for a stall is the scenario's choice, so this invariant is checked only if
     /// the scenario names it.

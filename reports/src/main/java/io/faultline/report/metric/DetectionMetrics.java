@@ -161,7 +161,7 @@ final class DetectionMetrics {
     }
 
     /// Counts shards that were declared failed during a stall that then ended by itself, as defined
-    /// by `Comebacks`.
+    /// by `UnnecessaryFailureTracker`.
     static Supplier<Tally> unnecessary(Sieve sieve) {
         var count = new long[1];
         var taken = new HashSet<Integer>();
