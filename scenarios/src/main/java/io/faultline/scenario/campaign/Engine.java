@@ -18,7 +18,7 @@ public interface Engine extends AutoCloseable {
         ///
         /// @param master the address of their cluster; that of its own settings if left out
         /// @throws IllegalArgumentException if that is no address
-        /// @throws LostEngine if there is nothing to be reached
+        /// @throws EngineLostException if there is nothing to be reached
         Engine engine(Optional<String> master);
     }
 
@@ -28,7 +28,7 @@ public interface Engine extends AutoCloseable {
     ///   begun at once, so that their source can end at any time
     /// @param records is given what was made of each task, in any order, perhaps by several threads
     ///   at once
-    /// @throws LostEngine if it can make no more of them
+    /// @throws EngineLostException if it can make no more of them
     void run(Iterator<Task> tasks, Consumer<RunRecord> records);
 
     /// Gives up what is being run, without a record of it, and takes no more tasks. May be called

@@ -59,7 +59,7 @@ public final class RunLog implements AutoCloseable {
 
     /// Opens a log, or makes an empty one. A last line that is torn off is dropped.
     ///
-    /// @throws FolderLock.InUse if another program uses it
+    /// @throws DirectoryLock.InUse if another program uses it
     /// @throws DamagedResults if it is damaged elsewhere
     public static RunLog open(Path file) throws IOException {
         return open(file, System::nanoTime);

@@ -54,7 +54,7 @@ public final class SplittingLog implements AutoCloseable {
     ///
     /// @param version the Faultline version
     /// @throws IllegalArgumentException if the directory has an unfinished estimate
-    /// @throws FolderLock.InUse if another command is using the directory
+    /// @throws DirectoryLock.InUse if another command is using the directory
     public static SplittingLog begin(
             Path folder, Scenario scenario, RareEvent peril, int runs, String version)
             throws IOException {
@@ -71,7 +71,7 @@ public final class SplittingLog implements AutoCloseable {
     ///
     /// @param version the Faultline version
     /// @throws IllegalArgumentException if there is no estimate, or its settings differ
-    /// @throws FolderLock.InUse if another command is using the directory
+    /// @throws DirectoryLock.InUse if another command is using the directory
     public static SplittingLog resume(
             Path folder, Scenario scenario, RareEvent peril, int runs, String version)
             throws IOException {

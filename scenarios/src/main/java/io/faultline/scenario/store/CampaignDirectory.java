@@ -130,7 +130,7 @@ public record CampaignDirectory(Path path, Kind kind) {
     /// @param plan everything that the runs depend on, except their seeds
     /// @throws IllegalArgumentException if the directory holds an unfinished campaign, or the
     ///   results of a single run
-    /// @throws FolderLock.InUse if another command is using the directory
+    /// @throws DirectoryLock.InUse if another command is using the directory
     public RunLog begin(String plan) throws IOException {
         return alone(() -> {
             discard();
@@ -185,7 +185,7 @@ public record CampaignDirectory(Path path, Kind kind) {
     ///
     /// @param plan the plan with which the campaign was begun
     /// @throws IllegalArgumentException if there is no campaign, or it has a different plan
-    /// @throws FolderLock.InUse if another command is using the directory
+    /// @throws DirectoryLock.InUse if another command is using the directory
     public RunLog resume(String plan) throws IOException {
         check(plan);
         return alone(() -> {
