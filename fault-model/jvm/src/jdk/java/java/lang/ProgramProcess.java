@@ -44,7 +44,7 @@ public final class ProgramProcess {
         return copy;
     }
 
-    // A program sees no other process on its host, and only the pid of its own.
+    // A program sees only its own process.
 
     /// @return 0 (start time unknown) for the program's own pid; -1 for any other
     @InPlaceOf(value = ProcessHandleImpl.class, forPrograms = true)
