@@ -20,8 +20,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Connects the JDK's virtual thread internals to the simulator. It finds the simulated process of
-/// the calling thread, switches from a program's thread to the simulator's, and replaces parking,
-/// thread ids and monitor wake-ups with deterministic versions.
+/// the calling thread, switches from a program's thread to the simulator's, and replaces parking
+/// and thread ids with deterministic versions.
 ///
 /// It is in `java.lang` because it needs package-private members of `VirtualThread`.
 public final class ProgramThreads {
@@ -153,7 +153,7 @@ public final class ProgramThreads {
         return new Carriers();
     }
 
-    /// Skips starting the JDK's unblocker thread, which [Waiting] replaces.
+    /// Skips starting the JDK's unblocker thread, which [MonitorWaiters] replaces.
     @InPlaceOf(value = Thread.class, member = "start", in = "java.lang.VirtualThread")
     public static void startNot(Thread unblocker) {}
 
@@ -161,6 +161,9 @@ public final class ProgramThreads {
     @InPlaceOf(VirtualThread.class)
     public static void afterYield(VirtualThread thread) {
         var jvm = jvm(thread);
+        if (jvm != null && jvm.waiting().continuesStep(thread, jvm)) {
+            return;
+        }
         if (jvm != null && !jvm.isForcing()) {
             thread.faultlinePauses++;
         }
@@ -336,63 +339,6 @@ public final class ProgramThreads {
             virtual.unpark();
         } else {
             unsafe.unpark(thread);
-        }
-    }
-
-    /// The threads of one program that wait for a monitor, and their deterministic wake-up.
-    ///
-    /// The JVM puts a virtual thread that may retry on a list, which the JDK's unblocker thread
-    /// drains at arbitrary times. That thread is never started; the list is drained here after each
-    /// step of a program. Taking an empty list blocks, so this class first checks whether one of
-    /// the waiting threads is on it.
-    public static final class Waiting {
-
-        private final List<VirtualThread> threads = new ArrayList<>();
-
-        private void paused(VirtualThread thread) {
-            if (waits(thread)) {
-                threads.add(thread);
-            }
-        }
-
-        private static boolean waits(VirtualThread thread) {
-            int state = thread.state;
-            return state == VirtualThread.BLOCKED
-                    || state == VirtualThread.WAIT
-                    || state == VirtualThread.TIMED_WAIT;
-        }
-
-        /// Whether [#handOver] will make a thread runnable.
-        public boolean isAnyFree() {
-            for (var thread : threads) {
-                if (thread.onWaitingList) {
-                    return true;
-                }
-            }
-            return false;
-        }
-
-        /// Unblocks the threads whose monitors have been released.
-        public void handOver() {
-            boolean isAnyFree = false;
-            for (int i = threads.size(); --i >= 0; ) {
-                var thread = threads.get(i);
-                isAnyFree |= thread.onWaitingList;
-                if (!waits(thread)) {
-                    threads.set(i, threads.getLast());
-                    threads.removeLast();
-                }
-            }
-            if (isAnyFree) {
-                for (var thread = VirtualThread.takeVirtualThreadListToUnblock();
-                        thread != null; ) {
-                    var next = thread.next;
-                    thread.next = null;
-                    thread.onWaitingList = false;
-                    thread.unblock();
-                    thread = next;
-                }
-            }
         }
     }
 }

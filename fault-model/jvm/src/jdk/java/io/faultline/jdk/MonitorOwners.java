@@ -17,7 +17,9 @@ public final class MonitorOwners {
     /// ids.
     private static final long NONE = 0;
 
-    private static final long ANONYMOUS = 1;
+    /// The owner took the monitor before it was inflated, and only its own stack records that.
+    public static final long ANONYMOUS = 1;
+
     private static final long DEFLATING = 2;
 
     /// `ObjectMonitor::_owner` follows a padding whose size depends on the processor.
@@ -69,7 +71,8 @@ public final class MonitorOwners {
         return owner(monitor) == id;
     }
 
-    private static long owner(Object monitor) {
+    /// Returns the id of the thread that holds a monitor, or one of HotSpot's small marker values.
+    public static long owner(Object monitor) {
         while (true) {
             long header = UNSAFE.getLongVolatile(monitor, 0L);
             if ((header & TAG) != INFLATED) {

@@ -79,7 +79,7 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     private final Supplier<Long> shown;
     private final Supplier<Void> reading;
 
-    private final ProgramThreads.Waiting waiting = new ProgramThreads.Waiting();
+    private final MonitorWaiters waiting = new MonitorWaiters();
 
     @SuppressWarnings("PMD.AvoidThreadGroup") // The JDK has every thread in one.
     private final ThreadGroup group = new ThreadGroup("main");
@@ -231,6 +231,11 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     /// Returns a new thread id, unique in the JVM.
     public long nextThread() {
         return number | ++threads;
+    }
+
+    /// Whether a thread id came from [#nextThread], of any process.
+    public static boolean isProgramThreadId(long id) {
+        return id >>> Integer.SIZE != 0;
     }
 
     /// Returns the next default thread name.
@@ -588,7 +593,7 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     }
 
     /// The threads that wait for a monitor.
-    public ProgramThreads.Waiting waiting() {
+    public MonitorWaiters waiting() {
         return waiting;
     }
 

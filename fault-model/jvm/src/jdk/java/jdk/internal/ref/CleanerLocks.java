@@ -7,9 +7,9 @@ import jdk.internal.vm.Continuation;
 /// Pins a simulated thread while it takes the monitors that it shares with the JVM's cleaner and
 /// reference handler threads.
 ///
-/// Those threads run after every real garbage collection. A program's thread that contended with
-/// one would be descheduled at a point that no seed determines, and might never be woken. A pinned
-/// thread blocks its carrier instead, which the simulation does not notice.
+/// Those threads run after every real garbage collection. A pinned thread that contends with one
+/// blocks its carrier, which the simulation does not notice. That is cheaper than the thread
+/// snapshots and the polling of `ExternalContention`, which handles all other monitors.
 public final class CleanerLocks {
 
     private CleanerLocks() {}

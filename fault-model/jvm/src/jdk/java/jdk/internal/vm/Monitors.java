@@ -3,20 +3,25 @@ package jdk.internal.vm;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The monitors of a thread that is blocked on one, as the JVM reports them for a thread dump.
+/// The monitors that a thread holds and waits for, as the JVM reports them for a thread dump.
 ///
 /// @param wanted the monitor that the thread waits to enter; null if the JVM does not know it
 /// @param owned the monitors that it holds
-public record Monitors(Object wanted, List<Object> owned) {
+/// @param isInNamedModule whether its innermost frame is in a named module, as the JDK's code is
+public record Monitors(Object wanted, List<Object> owned, boolean isInNamedModule) {
 
     /// Takes a snapshot of a thread that is not running.
     public static Monitors of(Thread thread) {
         var snapshot = ThreadSnapshot.of(thread);
         var owned = new ArrayList<>();
-        for (int depth = 0; depth < snapshot.stackTrace().length; depth++) {
+        var frames = snapshot.stackTrace();
+        for (int depth = 0; snapshot.locks.length > 0 && depth < frames.length; depth++) {
             snapshot.ownedMonitorsAt(depth).forEach(owned::add);
         }
-        return new Monitors(snapshot.blocker == null ? null : snapshot.blocker.obj(), owned);
+        return new Monitors(
+                snapshot.blocker == null ? null : snapshot.blocker.obj(),
+                owned,
+                frames.length > 0 && frames[0].getModuleName() != null);
     }
 
     /// Compares by identity: asking for a hash code would change those that the program gets.

@@ -1,0 +1,55 @@
+package java.lang;
+
+import io.faultline.jdk.MonitorOwners;
+import io.faultline.jdk.SimulatedJvm;
+
+import jdk.internal.vm.Monitors;
+
+import java.util.concurrent.locks.LockSupport;
+
+/// Waits in real time when a program's thread blocks on a monitor that a thread outside the
+/// simulation holds, such as the JVM's cleaner.
+///
+/// No seed determines such contention, so it must take no virtual time and cause no event. Nor
+/// would any event wake the blocked thread, since no step of the program releases the monitor.
+final class ExternalContention {
+
+    private static final long POLL_NANOS = 100_000;
+
+    /// Bounds the wait to about a second, since the owner may itself be waiting for the program.
+    /// Counting polls leaves out the pauses of the garbage collector.
+    private static final int POLLS = 7_000;
+
+    private ExternalContention() {}
+
+    /// Waits until the JVM lets a thread retry, unless a program holds the monitor. No program may
+    /// have run since the thread blocked.
+    ///
+    /// @return whether the thread is on the JVM's list of threads to unblock
+    static boolean awaitRelease(VirtualThread thread, SimulatedJvm jvm) {
+        if (!thread.onWaitingList && isExternal(Monitors.of(thread), jvm)) {
+            for (int i = 0; i < POLLS && !thread.onWaitingList; i++) {
+                LockSupport.parkNanos(POLL_NANOS);
+            }
+        }
+        return thread.onWaitingList;
+    }
+
+    private static boolean isExternal(Monitors blocked, SimulatedJvm jvm) {
+        var monitor = blocked.wanted();
+        // Programs reach the monitors of other threads only through the JDK's code.
+        if (monitor == null || !blocked.isInNamedModule()) {
+            return false;
+        }
+        long owner = MonitorOwners.owner(monitor);
+        if (owner != MonitorOwners.ANONYMOUS) {
+            return !SimulatedJvm.isProgramThreadId(owner);
+        }
+        for (var other : jvm.waitGraph().threads()) {
+            if (Monitors.of(other).owns(monitor)) {
+                return false;
+            }
+        }
+        return true;
+    }
+}
