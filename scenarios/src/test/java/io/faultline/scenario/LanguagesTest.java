@@ -31,6 +31,7 @@ class LanguagesTest {
     @BeforeAll
     static void buildTheGoExample() throws IOException {
         ServerScenarios.assumeSupervisor();
+        InstalledPrograms.assume("node", "python3", "go");
         execute(EXAMPLES.resolve("go"), "go", "build", "members.go");
     }
 
@@ -82,6 +83,13 @@ class LanguagesTest {
 
     private static Sketch example(String file, boolean isFixed) {
         return Sketch.of(Source.of(EXAMPLES.resolve(file))).with("params.fixed", "" + isFixed);
+    }
+
+    @ParameterizedTest
+    @Tag("quick")
+    @ValueSource(strings = {"node/journal.yaml", "python/payments.yaml", "go/members.yaml"})
+    void oneSeedOfAFixedExampleHolds(String file) {
+        assertThat(example(file, true).run(1).result().verdict().answer()).isEqualTo(Answer.HELD);
     }
 
     @ParameterizedTest

@@ -28,8 +28,14 @@ class LaunchedSystemsTest {
         assertThat(second.result().fingerprint()).isEqualTo(first.result().fingerprint());
     }
 
+    @Test
+    @Tag("quick")
+    void aeronHoldsAndReproduces() {
+        holdsAndReproduces(EXAMPLES.resolve("aeron/aeron.yaml"));
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"aeron", "hdfs", "ignite", "opentelemetry"})
+    @ValueSource(strings = {"hdfs", "ignite", "opentelemetry"})
     void aSystemFromLibrariesHoldsAndReproduces(String name) {
         holdsAndReproduces(EXAMPLES.resolve(name).resolve(name + ".yaml"));
     }

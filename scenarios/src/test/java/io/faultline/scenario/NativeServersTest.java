@@ -41,6 +41,18 @@ class NativeServersTest {
     }
 
     @ParameterizedTest
+    @Tag("quick")
+    @ValueSource(strings = {"mariadb", "mongodb", "etcd"})
+    void aPowerFailureLosesNoAcknowledgedWrite(String service) {
+        var run =
+                ServerScenarios.of(service)
+                        .fault("{ at: 2s, for: 1s, crash: { nodes: [db] } }")
+                        .run();
+
+        assertThat(ServerScenarios.printed(run.mustHold(), "client")).contains("lost 0");
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"postgres", "redis", "mariadb", "mongodb", "etcd"})
     void aSeedHasOneFingerprintInWarmAndFreshWorkers(String service) {
         var scenario =

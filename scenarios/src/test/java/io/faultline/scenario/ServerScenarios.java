@@ -1,7 +1,5 @@
 package io.faultline.scenario;
 
-import static org.junit.jupiter.api.Assumptions.abort;
-
 import io.faultline.model.RecordCopier;
 import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.scenario.program.ProgramSettings;
@@ -17,7 +15,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /// The scenarios in which a client writes to one of the native servers.
-final class ServerScenarios {
+public final class ServerScenarios {
     private static final Path DIRECTORY = Path.of("src/test/resources/services/servers");
 
     private ServerScenarios() {}
@@ -49,7 +47,7 @@ final class ServerScenarios {
     }
 
     /// Skips the test if the real server cannot run, unless the build requires it.
-    private static void assumeServer(ServiceKind kind) {
+    public static void assumeServer(ServiceKind kind) {
         try {
             var real =
                     RecordCopier.in(
@@ -66,24 +64,13 @@ final class ServerScenarios {
                             "server",
                             Optional.of(real)));
         } catch (IllegalArgumentException e) {
-            if (Boolean.getBoolean("servers.required")) {
-                throw e;
-            }
-            System.out.println("SKIPPED a test with a real server: " + e.getMessage());
-            abort(e.getMessage());
+            InstalledPrograms.skip(e.getMessage());
         }
     }
 
     /// Skips the test if native programs cannot run, unless the build requires them.
     static void assumeSupervisor() {
-        Supervisor.obstacle()
-                .ifPresent(why -> {
-                    if (Boolean.getBoolean("servers.required")) {
-                        throw new AssertionError(why);
-                    }
-                    System.out.println("SKIPPED a test with a native program: " + why);
-                    abort(why);
-                });
+        Supervisor.obstacle().ifPresent(InstalledPrograms::skip);
     }
 
     /// The lines that a host has printed.

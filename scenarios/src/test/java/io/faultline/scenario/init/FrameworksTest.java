@@ -2,7 +2,10 @@ package io.faultline.scenario.init;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.scenario.InstalledPrograms;
+import io.faultline.scenario.ServerScenarios;
 import io.faultline.scenario.cli.Main;
+import io.faultline.scenario.service.ServiceKind;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -110,7 +113,10 @@ class FrameworksTest {
     }
 
     @Test
+    @Tag("quick")
     void dropwizardMigratesBeforeItServes() throws IOException {
+        InstalledPrograms.assume("mvn");
+        ServerScenarios.assumeServer(ServiceKind.POSTGRES);
         copy("dropwizard");
 
         assertThat(init()).contains("[db, migrate, guests.yml]", "replicas: 2");
