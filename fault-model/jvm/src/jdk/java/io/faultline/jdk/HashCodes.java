@@ -15,6 +15,9 @@ import java.util.Map;
 /// derived from the program's seed, the class name, and the number of objects of that class hashed
 /// so far. JDK constants, which all programs share, get codes derived from their names. Other
 /// shared objects are hashed only in the first run, which does not affect other classes' codes.
+///
+/// The header also holds the object's age, which a garbage collection can change at any time. So
+/// each update is repeated until it succeeds, with a code that was drawn only once.
 public final class HashCodes {
 
     /// The header layout: the position of the hash code, and the tag bits that show whether the
@@ -43,12 +46,23 @@ public final class HashCodes {
         if (layout == 0) {
             layout = areKnown() ? 1 : -1;
         }
+        if (layout > 0 && store(constant, mixed(name)) && Debugging.IS_ON) {
+            DebuggerHashCodes.keep(mixed(name));
+        }
+    }
+
+    /// Writes a code into the header of an object.
+    ///
+    /// @return false if the object has a code already, or its header is in a monitor
+    private static boolean store(Object object, long code) {
         var unsafe = Unsafe.getUnsafe();
-        long header = unsafe.getLong(constant, 0L);
-        if (layout > 0 && (header & TAG) != IN_MONITOR && (header >>> SHIFT & MASK) == 0) {
-            unsafe.compareAndSetLong(constant, 0L, header, header | (long) mixed(name) << SHIFT);
-            if (Debugging.IS_ON) {
-                DebuggerHashCodes.keep(mixed(name));
+        while (true) {
+            long header = unsafe.getLongVolatile(object, 0L);
+            if ((header & TAG) == IN_MONITOR || (header >>> SHIFT & MASK) != 0) {
+                return false;
+            }
+            if (unsafe.compareAndSetLong(object, 0L, header, header | code << SHIFT)) {
+                return true;
             }
         }
     }
@@ -67,9 +81,15 @@ public final class HashCodes {
             return true;
         }
         var unsafe = Unsafe.getUnsafe();
-        long header = unsafe.getLong(object, 0L);
-        return (header & TAG) == UNLOCKED
-                && unsafe.compareAndSetLong(object, 0L, header, header & ~((long) MASK << SHIFT));
+        while (true) {
+            long header = unsafe.getLongVolatile(object, 0L);
+            if ((header & TAG) != UNLOCKED) {
+                return false;
+            }
+            if (unsafe.compareAndSetLong(object, 0L, header, header & ~((long) MASK << SHIFT))) {
+                return true;
+            }
+        }
     }
 
     private static boolean isOfJdk(Class<?> type) {
@@ -126,27 +146,22 @@ public final class HashCodes {
 
     /// Returns the code in the header of an object, after assigning one if necessary.
     private static int inHeader(Object object) {
-        var unsafe = Unsafe.getUnsafe();
-        while (true) {
-            long header = unsafe.getLong(object, 0L);
-            if ((header & TAG) == IN_MONITOR) {
-                return ofInflated(object, header & ~TAG);
-            }
-            int known = (int) (header >>> SHIFT & MASK);
-            if (known != 0) {
-                return known;
-            }
-            var jvm = ProgramThreads.jvm();
-            var type = object.getClass();
-            boolean isShared = isSharedLambda(type);
-            if (jvm == null && !isShared) {
-                return System.identityHashCode(object);
-            }
-            int code = isShared ? mixed(common(type).hashCode()) : jvm.hashCodes().next(type);
-            if (unsafe.compareAndSetLong(object, 0L, header, header | (long) code << SHIFT)) {
-                return code;
-            }
+        long header = Unsafe.getUnsafe().getLong(object, 0L);
+        if ((header & TAG) == IN_MONITOR) {
+            return ofInflated(object, header & ~TAG);
         }
+        int known = (int) (header >>> SHIFT & MASK);
+        if (known != 0) {
+            return known;
+        }
+        var jvm = ProgramThreads.jvm();
+        var type = object.getClass();
+        boolean isShared = isSharedLambda(type);
+        if (jvm == null && !isShared) {
+            return System.identityHashCode(object);
+        }
+        int code = isShared ? mixed(common(type).hashCode()) : jvm.hashCodes().next(type);
+        return store(object, code) ? code : System.identityHashCode(object);
     }
 
     /// An object that was waited on, contended, or locked by a thread that paused has its header in
@@ -158,13 +173,12 @@ public final class HashCodes {
         var jvm = ProgramThreads.jvm();
         if (jvm != null && (header & TAG) == UNLOCKED && (header >>> SHIFT & MASK) == 0) {
             long code = jvm.hashCodes().next(object.getClass());
-            if (unsafe.getLongVolatile(object, 0L) == (monitor | IN_MONITOR)) {
-                unsafe.compareAndSetLong(null, monitor, header, header | code << SHIFT);
+            while ((header >>> SHIFT & MASK) == 0
+                    && unsafe.getLongVolatile(object, 0L) == (monitor | IN_MONITOR)
+                    && !unsafe.compareAndSetLong(null, monitor, header, header | code << SHIFT)) {
+                header = unsafe.getLongVolatile(null, monitor);
             }
-            long deflated = unsafe.getLongVolatile(object, 0L);
-            if ((deflated & TAG) != IN_MONITOR && (deflated >>> SHIFT & MASK) == 0) {
-                unsafe.compareAndSetLong(object, 0L, deflated, deflated | code << SHIFT);
-            }
+            store(object, code);
         }
         return System.identityHashCode(object);
     }

@@ -21,6 +21,10 @@ import java.util.stream.Stream;
 class SameSeedTest {
 
     static String fingerprint(long seed) {
+        return fingerprint(Everything.class, seed);
+    }
+
+    private static String fingerprint(Class<?> program, long seed) {
         var run =
                 new TestRun(
                         Settings.of(3),
@@ -28,7 +32,7 @@ class SameSeedTest {
                         new ProcessSpec(
                                         new NodeId("n1"),
                                         List.of(Path.of("target/test-classes")),
-                                        Everything.class.getName(),
+                                        program.getName(),
                                         List.of())
                                 .named("it"));
         run.until(10_000);
@@ -50,19 +54,42 @@ class SameSeedTest {
     void inAnotherJvmWithAnotherZoneAndLanguageAndUnderLoad() throws Exception {
         assertThat(
                         inAnotherJvm(
+                                Child.class,
                                 "-Duser.timezone=Asia/Tokyo",
                                 "-Duser.language=tr",
                                 "-XX:TieredStopAtLevel=1"))
                 .isEqualTo(fingerprint(7));
     }
 
-    private static String inAnotherJvm(String... options) throws Exception {
+    @Test
+    void identityHashCodesDoNotDependOnWhenGarbageIsCollected() throws Exception {
+        assertThat(inAnotherJvm(HashingChild.class, "-Xmn2m"))
+                .isEqualTo(fingerprint(Hashing.class, 7));
+    }
+
+    static class Hashing {
+        public static void main(String[] arguments) {
+            long sum = 0;
+            for (int i = 0; i < 1_000_000; i++) {
+                sum += new Object().hashCode();
+            }
+            System.out.println(sum);
+        }
+    }
+
+    static class HashingChild {
+        public static void main(String[] arguments) {
+            System.out.println(fingerprint(Hashing.class, 7));
+            Runtime.getRuntime().halt(0);
+        }
+    }
+
+    private static String inAnotherJvm(Class<?> main, String... options) throws Exception {
         var command = new ArrayList<String>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
         command.addAll(List.of(options));
-        command.addAll(
-                List.of("-cp", System.getProperty("java.class.path"), Child.class.getName()));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
         var java = new ProcessBuilder(command).redirectErrorStream(true).start();
         return new String(java.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
     }
