@@ -39,6 +39,10 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- .ci/profiles selects this module's tests by their package. -->
+          <failIfNoSpecifiedTests>true</failIfNoSpecifiedTests>
+        </configuration>
         <executions>
           <execution><id>default-test</id><phase>integration-test</phase></execution>
         </executions>

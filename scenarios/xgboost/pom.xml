@@ -28,6 +28,14 @@
   <build>
     <finalName>xgboost</finalName>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- .ci/profiles selects this module's tests by their package. -->
+          <failIfNoSpecifiedTests>true</failIfNoSpecifiedTests>
+        </configuration>
+      </plugin>
       <!-- This jar alone belongs into the class path: its libraries lie beside it in target/lib. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

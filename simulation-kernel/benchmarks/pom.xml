@@ -41,6 +41,14 @@
   <build>
     <finalName>benchmarks</finalName>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- .ci/profiles selects this module's tests by their package. -->
+          <failIfNoSpecifiedTests>true</failIfNoSpecifiedTests>
+        </configuration>
+      </plugin>
       <!-- Before javac: one peer is written in Kotlin, and so is its model. -->
       <plugin>
         <groupId>org.jetbrains.kotlin</groupId>
