@@ -2,8 +2,10 @@ package io.faultline.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.model.Kind;
 import io.faultline.report.program.EvidenceText;
 import io.faultline.scenario.campaign.Signature;
+import io.faultline.scenario.service.ServiceKind;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -14,17 +16,29 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// The exit code, signature, summary and evidence of each scenario in `pinned` are those in the
-/// text file beside it. `-Dgolden=write` rewrites these files.
+/// text file beside it. The details of a native program's run depend on the installed version, so
+/// `pinned/native` has only the exit code, the signature and the answer of each check.
+/// `-Dgolden=write` rewrites these files.
 class PinnedProgramsTest {
 
     private static final Path PINNED = Path.of("src/test/resources/pinned");
+    private static final Path NATIVE = PINNED.resolve("native");
     private static final String YAML = ".yaml";
     private static final int EVIDENCE_LINES = 4;
 
     static List<String> names() throws IOException {
-        try (var files = Files.list(PINNED)) {
+        return namesIn(PINNED);
+    }
+
+    static List<String> nativeNames() throws IOException {
+        return namesIn(NATIVE);
+    }
+
+    private static List<String> namesIn(Path directory) throws IOException {
+        try (var files = Files.list(directory)) {
             return files.map(it -> it.getFileName().toString())
                     .filter(it -> it.endsWith(YAML))
                     .map(it -> it.substring(0, it.length() - YAML.length()))
@@ -36,22 +50,51 @@ class PinnedProgramsTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("names")
     void aRunOfProgramsKeepsItsResult(String name) {
-        var source = Source.of(PINNED.resolve(name + YAML));
+        assertPinned(PINNED, name, describe(run(PINNED, name)));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("nativeNames")
+    void aRunOfNativeProgramsKeepsItsVerdict(String name) {
+        ServerScenarios.assumeSupervisor();
+        InstalledPrograms.assume("python3");
+        Stream.of(ServiceKind.POSTGRES, ServiceKind.REDIS)
+                .filter(service -> name.startsWith(Kind.name(service)))
+                .forEach(ServerScenarios::assumeServer);
+        var run = run(NATIVE, name);
+
+        var lines = verdict(run);
+        for (var judgement : run.result().verdict().judgements()) {
+            lines.add(Kind.name(judgement.answer()) + ": " + judgement.name());
+        }
+
+        assertPinned(NATIVE, name, String.join("\n", lines) + "\n");
+    }
+
+    private static Run run(Path directory, String name) {
+        var source = Source.of(directory.resolve(name + YAML));
         var scenario = new ScenarioParser(Judge.VOCABULARY).parse(source, Map.of());
-        var result = describe(Run.of(scenario, "replay", "test"));
-        var pin = PINNED.resolve(name + ".txt");
+        return Run.of(scenario, "replay", "test");
+    }
+
+    private static void assertPinned(Path directory, String name, String result) {
+        var pin = directory.resolve(name + ".txt");
         if (Golden.isWriting()) {
             Golden.write(pin, result);
         }
-
         assertThat(result).isEqualTo(Golden.read(pin));
     }
 
-    private static String describe(Run run) {
+    private static List<String> verdict(Run run) {
         var lines = new ArrayList<String>();
         lines.add("exit code: " + run.result().verdict().exitCode());
         lines.add(("signature: " + Signature.of(run)).strip());
         lines.add("");
+        return lines;
+    }
+
+    private static String describe(Run run) {
+        var lines = verdict(run);
         lines.addAll(run.summary().lines().toList());
         for (var evidence : run.result().evidence()) {
             lines.addAll(List.of("", "evidence for " + evidence.check()));

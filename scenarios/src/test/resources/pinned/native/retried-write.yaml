@@ -1,0 +1,12 @@
+apiVersion: faultline/v2
+name: retried-write
+programs:
+  journal: { command: [python3, journal.py, sync] }
+clients:
+  writer:
+    http: { hosts: [journal], timeout: 300ms, retries: 2 }
+    write: { post: /lines, body: $id }
+    list: { get: /lines }
+phases: { chaos: 3s, quiet: 2s, verify: 2s }
+faults: [{ at: 1s, for: 700ms, pause: { nodes: [journal] } }]
+expect: { always: [exactly-once] }
