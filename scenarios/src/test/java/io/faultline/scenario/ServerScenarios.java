@@ -69,7 +69,7 @@ public final class ServerScenarios {
     }
 
     /// Skips the test if native programs cannot run, unless the build requires them.
-    static void assumeSupervisor() {
+    public static void assumeSupervisor() {
         Supervisor.obstacle().ifPresent(InstalledPrograms::skip);
     }
 

@@ -72,10 +72,9 @@ final class ForkedRunner implements SimulationRunner {
         var drawn = scenario.drawn();
         var options = new Run.Options(replay, "");
         var check = DeterminismCheck.ofOutputs(agenda -> run(drawn, options.on(agenda)));
-        var programs = scenario.programs().orElseThrow();
         if (check.isSame()
-                || programs.hosts().stream()
-                        .map(programs::whole)
+                || scenario.programs().stream()
+                        .flatMap(programs -> programs.hosts().stream().map(programs::whole))
                         .noneMatch(ProgramSettings::isNative)) {
             return check;
         }
