@@ -168,8 +168,8 @@ public final class Main implements Runnable {
                 .name("completion")
                 .usageMessage()
                 .description(
-                        "Prints a completion script for bash and zsh:%n  source <(./faultline"
-                                + " completion)");
+                        "Prints a completion script for bash and zsh.",
+                        "To use it: source <(./faultline completion)");
         return commandLine;
     }
 

@@ -15,7 +15,8 @@ class HelpCommandTest {
         assertThat(help.code()).isZero();
         assertThat(help.out())
                 .contains("Runs a scenario and checks its expectations")
-                .contains("Topics");
+                .contains("Topics")
+                .doesNotContain("%n");
         assertThat(help.out().replaceAll("\\s+", " "))
                 .contains(ReferencePages.all().stream().map(page -> page.about()).toList());
     }
