@@ -30,7 +30,7 @@ import java.util.zip.GZIPInputStream;
 /// of the releases. `written.txt` has a line for each of them, with the beginning of a hash for
 /// each of [#columns].
 ///
-/// The default build checks every twentieth scenario, validation all of them, and `-Dwritten=N`
+/// The default build checks every fortieth scenario, validation all of them, and `-Dwritten=N`
 /// every Nth. After a correction or a change of wording, `-Dgolden=write` rewrites the hashes.
 @Tag("compatibility")
 class WrittenResultsTest {
@@ -39,7 +39,7 @@ class WrittenResultsTest {
     private static final Path RELEASED = Path.of("src/test/resources/released");
     private static final int EVERY =
             Integer.getInteger(
-                    "written", Boolean.getBoolean("validation") || Golden.isWriting() ? 1 : 20);
+                    "written", Boolean.getBoolean("validation") || Golden.isWriting() ? 1 : 40);
 
     @TempDir private Path folder;
 

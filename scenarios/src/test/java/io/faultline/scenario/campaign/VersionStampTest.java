@@ -54,6 +54,9 @@ class VersionStampTest {
         assertThat(VersionStamp.read("0.1.0-SNAPSHOT, 0.1.0-SNAPSHOT+16ee1b4205b0").areReleases())
                 .isTrue();
         assertThat(VersionStamp.read("0.1.0-SNAPSHOT+53b80d33de2c").areReleases()).isTrue();
+        assertThat(VersionStamp.read("0.1.0-SNAPSHOT+5b83a76cb466").areReleases()).isTrue();
+        assertThat(VersionStamp.read("0.1.0-SNAPSHOT+5b83a76cb466").precedeConnectionFaults())
+                .isFalse();
         assertThat(
                         VersionStamp.read(
                                         "0.1.0-SNAPSHOT+16ee1b4205b0, 0.1.0-SNAPSHOT+0123456789ab")

@@ -43,7 +43,7 @@ class CompareCommandTest {
             expect: { never: [suspicion-withdrawn], sometimes: [partition-failed] }
             """;
 
-    private static final Path RELEASED = Path.of("src/test/resources/released/2e2f852");
+    private static final Path RELEASED = Path.of("src/test/resources/released");
     private static final int SEEDS = 400;
     private static final int EACH = 10;
 
@@ -251,7 +251,14 @@ class CompareCommandTest {
 
     /// They were written by commit 2e2f852; of the sweep, some metrics were left out.
     @ParameterizedTest
-    @ValueSource(strings = {"run", "search", "sweep"})
+    @ValueSource(
+            strings = {
+                "2e2f852/run",
+                "2e2f852/search",
+                "2e2f852/sweep",
+                "5b83a76/run",
+                "5b83a76/search"
+            })
     void resultsOfTheReleasedVersionAreRead(String name) {
         var results = RELEASED.resolve(name).toString();
         var compared = Cli.run("compare", results, results);

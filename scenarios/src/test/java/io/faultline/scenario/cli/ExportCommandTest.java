@@ -110,6 +110,14 @@ class ExportCommandTest {
         assertThat(Fields.read(timeline.out()).list("traceEvents")).hasSizeGreaterThan(50);
     }
 
+    @Test
+    void aReleasedRunOfProgramsIsExported() {
+        var run = RELEASED.resolveSibling("5b83a76/run").toString();
+
+        assertThat(Cli.run("export", "--format", "prometheus", run).out())
+                .contains("client_latency");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"run", "search", "sweep"})
     void openMetricsHasEachFamilyOnceAndEnds(String name) {
