@@ -26,6 +26,7 @@
     <module>fault-model</module>
     <module>reports</module>
     <module>scenarios/guest</module>
+    <module>scenarios/toolchain</module>
     <module>scenarios</module>
     <module>scenarios/distribution</module>
     <module>scenarios/distribution/renamed/simulation-kernel</module>
@@ -114,6 +115,7 @@
       <dependency><groupId>io.faultline</groupId><artifactId>faultline-reports</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.faultline</groupId><artifactId>faultline-reports</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.faultline</groupId><artifactId>faultline-guest</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.faultline</groupId><artifactId>faultline-toolchain</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.faultline</groupId><artifactId>faultline-scenarios</artifactId><version>${project.version}</version></dependency>
 
       <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId><version>${jedis.version}</version></dependency>

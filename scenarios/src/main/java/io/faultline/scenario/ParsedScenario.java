@@ -1,5 +1,6 @@
 package io.faultline.scenario;
 
+import io.faultline.model.RecordCopier;
 import io.faultline.scenario.format.Overrides;
 import io.faultline.scenario.format.Parameters;
 import io.faultline.scenario.format.Place;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /// A parsed scenario together with its YAML tree and the source position of each setting, so that
 /// tools can point at a setting, or change it and parse the file again.
@@ -59,22 +61,43 @@ public record ParsedScenario(
         return SettingLocations.of(tree).node(path).flatMap(Parameters::reference);
     }
 
-    /// The same file with some settings changed.
+    /// Builds the code of the scenario's programs, without progress messages.
+    ///
+    /// @throws ScenarioException if something cannot be built or started
+    public ParsedScenario build() {
+        return build(_ -> {});
+    }
+
+    /// Builds the code of the scenario's programs, as described in [BuildStage].
+    ///
+    /// @param progress receives a message before a project is built
+    /// @throws ScenarioException if something cannot be built or started
+    public ParsedScenario build(Consumer<String> progress) {
+        var built =
+                scenario.programs()
+                        .map(it ->
+                                new BuildStage(it, places, folder)
+                                        .build(it, scenario.clients(), progress));
+        return RecordCopier.in(this, "scenario", scenario.with(built));
+    }
+
+    /// The same file with some settings changed, and built.
     ///
     /// @param changes values by name, as for `--set`; an empty one removes the setting
     /// @throws ScenarioException if the result is invalid
     public ParsedScenario with(Map<String, Optional<String>> changes) {
         var problems = new Problems();
-        return new ScenarioParser().read(edited(changes, problems), folder, problems);
+        return new ScenarioParser().read(edited(changes, problems), folder, problems).build();
     }
 
-    /// The same file with further `--set` options, applied together.
+    /// The same file with further `--set` options, applied together, and built.
     ///
     /// @throws ScenarioException if the result is invalid
     public ParsedScenario withSettings(Map<String, String> sets) {
         var problems = new Problems();
         return new ScenarioParser()
-                .read(ScenarioParser.OVERRIDES.apply(tree, sets, problems), folder, problems);
+                .read(ScenarioParser.OVERRIDES.apply(tree, sets, problems), folder, problems)
+                .build();
     }
 
     /// The paths of the parameters that nothing refers to after some changes.

@@ -1,11 +1,11 @@
 package io.faultline.scenario;
 
+import io.faultline.model.RecordCopier;
 import io.faultline.model.RemainingKeys;
 import io.faultline.model.Setting;
 import io.faultline.model.runtime.disk.FileSystemModel;
 import io.faultline.scenario.client.LoadProfile;
 import io.faultline.scenario.format.NodeGroups;
-import io.faultline.scenario.program.Library;
 import io.faultline.scenario.program.PreparedPrograms;
 import io.faultline.scenario.program.ProgramCode;
 import io.faultline.scenario.program.ProgramLaunch;
@@ -13,6 +13,8 @@ import io.faultline.scenario.program.ProgramSettings;
 import io.faultline.scenario.program.SharedClassPath;
 import io.faultline.scenario.program.StartDateSetting;
 import io.faultline.scenario.service.ServiceKind;
+import io.faultline.toolchain.Library;
+import io.faultline.toolchain.Project;
 
 import java.time.Duration;
 import java.util.Collections;
@@ -23,8 +25,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /// The `programs` section of a scenario: the unmodified programs to run on simulated hosts, and
-/// their shared class path, JVM and scheduler settings. Nothing here builds or compiles them; see
-/// [ProgramCode].
+/// their shared class path, JVM and scheduler settings. [ProgramCode] builds and compiles them.
 public record Programs(
         @Setting(
                         "the class path of the programs, in java's syntax: lib/* means all jars in"
@@ -224,6 +225,29 @@ public record Programs(
     public ProgramCode code(String name) {
         return new ProgramCode(
                 name, Optional.empty(), whole(name), source(name), sharedClassPath());
+    }
+
+    /// The Maven and Gradle projects, by the path of the program or version that names them.
+    Map<String, Project> projects() {
+        var projects = new LinkedHashMap<String, Project>();
+        programs.forEach((name, program) -> {
+            var path = "programs." + name;
+            program.project().ifPresent(it -> projects.put(path, it));
+            program.versions()
+                    .orElse(Map.of())
+                    .forEach((key, version) ->
+                            version.project()
+                                    .ifPresent(it -> projects.put(path + ".versions." + key, it)));
+        });
+        return projects;
+    }
+
+    /// The same programs, where each project with exactly one main class provides the default for
+    /// `main`. Builds those projects, unless this JVM has done so.
+    public Programs withMainClasses() {
+        var completed = new LinkedHashMap<>(programs);
+        completed.replaceAll((_, program) -> ProgramCode.withMainClasses(program));
+        return RecordCopier.in(this, "programs", completed);
     }
 
     /// The same programs with their code already built. Each then has its own class path.

@@ -146,8 +146,7 @@ public record Run(Result result, SimulationOutput remains) {
 
     /// Runs a scenario.
     public static Run of(Scenario written, Options options) {
-        var alteration = options.alteration();
-        var scenario = alteration.applyTo(written.drawn());
+        var scenario = planned(written, options);
         var remains = SimulationRunner.of(scenario).run(scenario, options);
         options.watcher().judges();
         return judged(scenario, options, remains);
@@ -155,10 +154,16 @@ public record Run(Result result, SimulationOutput remains) {
 
     /// Runs the programs of a scenario with thread dumps or under a debugger.
     public static Run of(Scenario written, Options options, Inspection inspection) {
-        var scenario = options.alteration().applyTo(written.drawn());
+        var scenario = planned(written, options);
         var remains = inspection.run(scenario, options);
         options.watcher().judges();
         return judged(scenario, options, remains);
+    }
+
+    /// A caller may pass a scenario that was parsed but not built.
+    private static Scenario planned(Scenario written, Options options) {
+        var complete = written.with(written.programs().map(Programs::withMainClasses));
+        return options.alteration().applyTo(complete.drawn());
     }
 
     /// Judges what a simulation has left behind, which is read once for all that is said of it, as

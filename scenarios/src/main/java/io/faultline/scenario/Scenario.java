@@ -103,6 +103,10 @@ public record Scenario(
         return RecordCopier.in(this, "params", Map.of());
     }
 
+    Scenario with(Optional<Programs> other) {
+        return other.equals(programs) ? this : RecordCopier.in(this, "programs", other);
+    }
+
     /// What runs: the same scenario with the faults that its seed draws, if it has them drawn.
     public Scenario drawn() {
         return swarm.map(s ->

@@ -34,6 +34,8 @@ import java.util.stream.Stream;
 /// Whatever can be complained of before a run is complained of here, all in one go, with file, line
 /// and column. The parser knows no kind of fault, detector or observation by name: it reads off the
 /// records what can be set.
+///
+/// It builds nothing and starts no process; [ParsedScenario#build] is the next stage.
 public final class ScenarioParser {
     static final String PARAMS = "params";
     static final String API_VERSION = "apiVersion";

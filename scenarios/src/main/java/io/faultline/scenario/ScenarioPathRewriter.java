@@ -9,7 +9,7 @@ import io.faultline.scenario.format.YamlWriter;
 import io.faultline.scenario.program.AgentPaths;
 import io.faultline.scenario.program.ClassPath;
 import io.faultline.scenario.program.ProgramPaths;
-import io.faultline.scenario.program.SourceFile;
+import io.faultline.toolchain.SourceFile;
 
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -201,14 +201,16 @@ public record Sketch(Mapping tree, Optional<Source> file) {
     ///   those of [#toYaml], unless it is an unchanged file
     public Scenario scenario() {
         return new ScenarioParser(Judge.VOCABULARY)
-                .parse(
+                .read(
                         unchangedFile()
                                 .orElseGet(() ->
                                         new Source(
                                                 "toYaml()",
                                                 toYaml(),
                                                 file.flatMap(Source::folder))),
-                        Map.of());
+                        Map.of())
+                .build()
+                .scenario();
     }
 
     private Optional<Source> unchangedFile() {

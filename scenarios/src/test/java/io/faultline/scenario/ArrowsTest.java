@@ -16,12 +16,13 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.dependencies.SliceRule;
 
-import io.faultline.scenario.program.Libraries;
+import io.faultline.scenario.program.ProgramCode;
 import io.faultline.scenario.program.ProgramDirectories;
 import io.faultline.scenario.program.ProgramSettings;
-import io.faultline.scenario.program.ProjectModules;
 import io.faultline.scenario.program.ServiceClassPath;
-import io.faultline.scenario.program.SourceFile;
+import io.faultline.toolchain.Libraries;
+import io.faultline.toolchain.ProjectModules;
+import io.faultline.toolchain.SourceFile;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -106,6 +107,8 @@ class ArrowsTest {
         "model, report",
         "model, scenario",
         "report, scenario",
+        "report, toolchain",
+        "toolchain, scenario",
     })
     void noModuleDependsOnOneThatStandsOnIt(String lower, String upper) {
         assertThat(CLASSES).anyMatch(it -> it.getPackageName().startsWith(ROOT + upper));
@@ -153,6 +156,17 @@ class ArrowsTest {
                         SourceFile.class,
                         ServiceClassPath.class,
                         ProgramDirectories.class)
+                .check(CLASSES);
+    }
+
+    @Test
+    void validationUsesNoToolchain() {
+        noClasses()
+                .that()
+                .resideInAnyPackage(ROOT + "scenario.check", ROOT + "scenario.format")
+                .should()
+                .dependOnClassesThat(
+                        resideInAnyPackage(ROOT + "toolchain").or(belongToAnyOf(ProgramCode.class)))
                 .check(CLASSES);
     }
 

@@ -14,12 +14,14 @@ final class InlineRuns {
     /// @param arguments for the `%s` in `text`
     static Scenario scenario(String text, Object... arguments) {
         return new ScenarioParser(Judge.VOCABULARY)
-                .parse(
+                .read(
                         new Source(
                                 "inline.yaml",
                                 "apiVersion: faultline/v2\nname: inline\n"
                                         + text.formatted(arguments)),
-                        Map.of());
+                        Map.of())
+                .build()
+                .scenario();
     }
 
     /// @param arguments for the `%s` in `text`

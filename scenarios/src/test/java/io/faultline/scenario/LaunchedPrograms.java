@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
@@ -28,10 +29,14 @@ final class LaunchedPrograms {
                 programs:
                 """;
         return new ScenarioParser()
-                .parse(
-                        Files.writeString(
-                                directory.resolve("launch.yaml"),
-                                text + programs.replace("$", "$$")));
+                .read(
+                        Source.of(
+                                Files.writeString(
+                                        directory.resolve("launch.yaml"),
+                                        text + programs.replace("$", "$$"))),
+                        Map.of())
+                .build()
+                .scenario();
     }
 
     static Run run(Path directory, String programs) throws IOException {

@@ -85,7 +85,7 @@ class ProgramsTest {
     private Scenario read(String text) {
         var whole = text.replace("SERVER", Talker.class.getName().replace("$", "$$"));
         var source = new Source("programs.yaml", whole, Optional.of(folder));
-        return new ScenarioParser().parse(source, Map.of());
+        return new ScenarioParser().read(source, Map.of()).build().scenario();
     }
 
     private void refuses(String text, String... messages) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.report.verdict.Verdict;
-import io.faultline.scenario.program.Libraries;
+import io.faultline.toolchain.Libraries;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

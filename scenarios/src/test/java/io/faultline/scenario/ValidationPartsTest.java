@@ -25,6 +25,7 @@ class ValidationPartsTest {
                     "fault-model",
                     "reports",
                     "scenarios/guest",
+                    "scenarios/toolchain",
                     "scenarios",
                     "scenarios/distribution",
                     "docs/examples/libraries");

@@ -20,7 +20,10 @@ public record VersionStamp(List<String> versions) {
 
     /// Releases whose version includes the commit. Their results can be resumed and merged.
     private static final List<String> RELEASES =
-            List.of("0.1.0-SNAPSHOT+16ee1b4205b0", "0.1.0-SNAPSHOT+53b80d33de2c", "0.1.0-SNAPSHOT+5b83a76cb466");
+            List.of(
+                    "0.1.0-SNAPSHOT+16ee1b4205b0",
+                    "0.1.0-SNAPSHOT+53b80d33de2c",
+                    "0.1.0-SNAPSHOT+5b83a76cb466");
 
     /// The releases up to 53b80d3. Later ones do not belong here.
     private static final List<String> BEFORE_CONNECTION_FAULTS = RELEASES.subList(0, 2);

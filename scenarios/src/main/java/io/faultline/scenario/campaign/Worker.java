@@ -276,7 +276,7 @@ public final class Worker {
     }
 
     private static Scenario parse(Source source) {
-        return new ScenarioParser(Judge.VOCABULARY).parse(source, Map.of());
+        return new ScenarioParser(Judge.VOCABULARY).read(source, Map.of()).build().scenario();
     }
 
     private static <T> T result(FutureTask<T> task) {

@@ -3,7 +3,6 @@ package io.faultline.scenario.check;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.scenario.Programs;
 import io.faultline.scenario.client.Clients;
-import io.faultline.scenario.client.DeclaredClient;
 import io.faultline.scenario.client.DriverClassPath;
 import io.faultline.scenario.client.RequestTemplate;
 import io.faultline.scenario.format.Bindings;
@@ -12,8 +11,8 @@ import io.faultline.scenario.format.Problems;
 import java.time.Duration;
 
 /// Validates the `clients` section of a scenario: client names and target hosts must fit the
-/// programs, JSONPath selectors must parse, driver libraries must be available, and the verify
-/// phase must be long enough for the final reads.
+/// programs, JSONPath selectors must parse, and the verify phase must be long enough for the final
+/// reads.
 final class ClientChecks extends ScenarioValidator {
 
     private static final Duration SHORTEST_VERIFY = Duration.ofSeconds(1);
@@ -37,7 +36,6 @@ final class ClientChecks extends ScenarioValidator {
                     var programs = bindings.at("programs", Programs.class);
                     if (programs.isPresent()) {
                         checkHosts(clients.value(), programs.get().value());
-                        checkLibraries(programs.get().value());
                     } else if (problems.isEmpty()) {
                         problems.add(
                                 clients.place(),
@@ -86,16 +84,6 @@ final class ClientChecks extends ScenarioValidator {
                                                     "%s must be a JSONPath, such as \"$[*].key\"; got '%s': %s"
                                                             .formatted(
                                                                     key, path.value(), mistake))));
-        }
-    }
-
-    private void checkLibraries(Programs programs) {
-        for (var client : bindings.all(DeclaredClient.class)) {
-            try {
-                DriverClassPath.of(client.value(), programs::service);
-            } catch (IllegalArgumentException e) {
-                problems.add(client.place(), e.getMessage());
-            }
         }
     }
 }

@@ -14,14 +14,11 @@ import io.faultline.scenario.format.Names;
 import io.faultline.scenario.format.Pattern;
 import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.Within;
-import io.faultline.scenario.program.ProgramCode;
-import io.faultline.scenario.program.ProgramLaunch;
 
-import java.util.List;
 import java.util.stream.Stream;
 
-/// Validates the `programs` section of a scenario: each program's code, libraries and agents must
-/// be available, and the versions, roles and hosts that faults and expectations name must exist.
+/// Validates the `programs` section of a scenario: the versions, roles and hosts that faults and
+/// expectations name must exist.
 final class ProgramChecks extends ScenarioValidator {
 
     ProgramChecks(Bindings bindings, Problems problems) {
@@ -49,17 +46,6 @@ final class ProgramChecks extends ScenarioValidator {
                                 "a scenario with programs must not have shards; remove"
                                         + " 'partitions'"));
         var programs = bindings.at("programs", Programs.class).orElseThrow().value();
-        var missing = programs.sharedClassPath().missingLibraries();
-        missing.ifPresent(mistake ->
-                problems.add(
-                        bindings.at("programs.libraries", List.class).orElseThrow().place(),
-                        mistake));
-        if (missing.isEmpty()) {
-            for (var code : programs.code()) {
-                code.allVersions().forEach(this::checkProgram);
-                checkAgents(code, programs.launch(code.name()));
-            }
-        }
         checkActors(programs);
         bindings.all(Within.class).stream()
                 .filter(within -> within.value().limit().isEmpty())
@@ -68,41 +54,6 @@ final class ProgramChecks extends ScenarioValidator {
                                 within.place(),
                                 "the deadline cannot be computed for programs; specify it, as in"
                                         + " 'within: 30s'"));
-    }
-
-    /// A problem is reported at a setting that causes it, and so only once if it is inherited.
-    private void checkProgram(ProgramCode code) {
-        var version = code.version().map(".versions.%s"::formatted).orElse("");
-        var path = "programs." + code.name() + version;
-        var missing = code.missingLibraries();
-        var keys =
-                missing.isPresent()
-                        ? List.of("libraries", "server", "service")
-                        : List.of(
-                                "command",
-                                "directory",
-                                "main",
-                                "project",
-                                "libraries",
-                                "classPath");
-        keys.stream()
-                .flatMap(key -> bindings.at(path + "." + key, Object.class).stream())
-                .findFirst()
-                .ifPresent(setting ->
-                        missing.or(code::mistake)
-                                .ifPresent(problem -> problems.add(setting.place(), problem)));
-    }
-
-    private void checkAgents(ProgramCode code, ProgramLaunch launch) {
-        var own = "programs." + code.name();
-        var setting =
-                Stream.of(own + ".jvmOptions", own + ".environment", "programs.jvmOptions", own)
-                        .flatMap(path -> bindings.at(path, Object.class).stream())
-                        .findFirst()
-                        .orElseThrow();
-        code.allVersions()
-                .flatMap(version -> version.agentMistake(launch).stream())
-                .forEach(problem -> problems.add(setting.place(), problem));
     }
 
     /// A restart must not switch to a version that a program lacks, or it would test nothing.

@@ -4,8 +4,8 @@ import io.faultline.report.text.Launcher;
 import io.faultline.report.text.Printable;
 import io.faultline.scenario.init.DraftSelection;
 import io.faultline.scenario.init.ProjectScenario;
-import io.faultline.scenario.program.FirstBuild;
-import io.faultline.scenario.program.Project;
+import io.faultline.toolchain.FirstBuild;
+import io.faultline.toolchain.Project;
 
 import picocli.CommandLine;
 

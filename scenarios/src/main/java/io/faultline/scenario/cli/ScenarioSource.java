@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -110,15 +111,13 @@ final class ScenarioSource {
     ParsedScenario written(Source source, Map<String, String> further) {
         findClasses();
         var err = spec.commandLine().getErr();
-        var parser =
-                new ScenarioParser(
-                        Judge.VOCABULARY,
-                        remark -> {
-                            if (remarked.add(remark)) {
-                                err.println("faultline: " + remark);
-                            }
-                        });
-        var written = parser.read(source, with(further));
+        Consumer<String> remarks =
+                remark -> {
+                    if (remarked.add(remark)) {
+                        err.println("faultline: " + remark);
+                    }
+                };
+        var written = new ScenarioParser(Judge.VOCABULARY, remarks).read(source, with(further));
         var added = with(further);
         if (swarm && written.scenario().swarm().isEmpty() && !added.containsKey("swarm")) {
             added.put("swarm", "{}");
@@ -130,9 +129,11 @@ final class ScenarioSource {
                     Stream.concat(never.stream(), Stream.of(Judge.ANYTHING))
                             .collect(Collectors.joining("\", \"", "[\"", "\"]")));
         }
-        return added.equals(with(further))
-                ? written
-                : new ScenarioParser(Judge.VOCABULARY).read(source, added);
+        var complete =
+                added.equals(with(further))
+                        ? written
+                        : new ScenarioParser(Judge.VOCABULARY).read(source, added);
+        return complete.build(remarks);
     }
 
     private void findClasses() {

@@ -5,9 +5,9 @@ import com.jayway.jsonpath.JsonPath;
 
 import io.faultline.driver.ClientDriver;
 import io.faultline.scenario.program.ClassPath;
-import io.faultline.scenario.program.Libraries;
-import io.faultline.scenario.program.SourceFile;
 import io.faultline.scenario.service.ServiceKind;
+import io.faultline.toolchain.Libraries;
+import io.faultline.toolchain.SourceFile;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -47,16 +47,23 @@ public final class DriverClassPath {
     public static List<Path> of(
             DeclaredClient client, Function<String, Optional<ServiceKind>> services) {
         var fetched =
-                Stream.of(
-                                client.kafka().map(_ -> ServiceKind.kafkaClients()),
-                                client.redis().map(_ -> ServiceKind.jedis()),
-                                client.sql().flatMap(sql -> sql.kind(services).jdbcDriver()))
-                        .flatMap(Optional::stream)
-                        .map(library -> new Libraries(List.of(library)).classPath())
+                libraries(client, services)
+                        .map(Libraries::classPath)
                         .flatMap(text -> ClassPath.of(text, "client").places().stream());
         return Stream.concat(BUNDLED.stream().map(DriverClassPath::location), fetched)
                 .distinct()
                 .toList();
+    }
+
+    /// The libraries that Maven has to resolve for a client.
+    public static Stream<Libraries> libraries(
+            DeclaredClient client, Function<String, Optional<ServiceKind>> services) {
+        return Stream.of(
+                        client.kafka().map(_ -> ServiceKind.kafkaClients()),
+                        client.redis().map(_ -> ServiceKind.jedis()),
+                        client.sql().flatMap(sql -> sql.kind(services).jdbcDriver()))
+                .flatMap(Optional::stream)
+                .map(library -> new Libraries(List.of(library)));
     }
 
     /// The directory with [io.faultline.client.Pacing].

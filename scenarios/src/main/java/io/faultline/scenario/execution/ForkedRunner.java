@@ -10,12 +10,12 @@ import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
-import io.faultline.scenario.program.CacheEntry;
 import io.faultline.scenario.program.ProgramSettings;
 import io.faultline.scenario.program.TransformedClassFiles;
 import io.faultline.scenario.worker.AbandonedJobException;
 import io.faultline.scenario.worker.WorkerJob;
 import io.faultline.scenario.worker.WorkerJvmPool;
+import io.faultline.toolchain.CacheEntry;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package io.faultline.scenario.init;
 
-import io.faultline.scenario.program.ProjectModule;
+import io.faultline.toolchain.ProjectModule;
 
 import java.util.List;
 import java.util.Optional;

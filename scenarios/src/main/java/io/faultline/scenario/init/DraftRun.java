@@ -87,7 +87,10 @@ final class DraftRun {
                         Optional.of(scenario.folder()));
         return new DraftRun(
                 Run.of(
-                        new ScenarioParser(Vocabulary.ANY, progress).parse(source, Map.of()),
+                        new ScenarioParser(Vocabulary.ANY, progress)
+                                .read(source, Map.of())
+                                .build(progress)
+                                .scenario(),
                         "",
                         ""),
                 clients);

@@ -1,7 +1,7 @@
 package io.faultline.scenario.init;
 
-import io.faultline.scenario.program.ProjectModule;
 import io.faultline.scenario.service.ServiceKind;
+import io.faultline.toolchain.ProjectModule;
 
 import java.io.IOException;
 import java.net.URI;

@@ -4,9 +4,9 @@ import io.faultline.scenario.Scenario;
 import io.faultline.scenario.format.Unbinder;
 import io.faultline.scenario.format.Yaml.Mapping;
 import io.faultline.scenario.format.YamlWriter;
-import io.faultline.scenario.program.Project;
-import io.faultline.scenario.program.ProjectModule;
 import io.faultline.scenario.service.ServiceKind;
+import io.faultline.toolchain.Project;
+import io.faultline.toolchain.ProjectModule;
 
 import java.io.IOException;
 import java.nio.file.Files;

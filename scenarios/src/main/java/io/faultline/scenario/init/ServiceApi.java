@@ -1,7 +1,7 @@
 package io.faultline.scenario.init;
 
 import io.faultline.model.RecordCopier;
-import io.faultline.scenario.program.ProjectModule;
+import io.faultline.toolchain.ProjectModule;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -2,6 +2,7 @@ package io.faultline.scenario.junit;
 
 import io.faultline.scenario.Judge;
 import io.faultline.scenario.ScenarioParser;
+import io.faultline.scenario.Source;
 import io.faultline.scenario.campaign.Seeds;
 
 import org.junit.jupiter.api.extension.Extension;
@@ -16,6 +17,7 @@ import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -37,7 +39,11 @@ final class ScenarioExtension implements TestTemplateInvocationContextProvider {
                 AnnotationSupport.findAnnotation(context.getTestMethod(), ScenarioTest.class)
                         .orElseThrow();
         var file = Path.of(test.value());
-        var scenario = new ScenarioParser(Judge.VOCABULARY).parse(file);
+        var scenario =
+                new ScenarioParser(Judge.VOCABULARY)
+                        .read(Source.of(file), Map.of())
+                        .build()
+                        .scenario();
         var given = context.getConfigurationParameter(SEEDS).orElse(test.seeds());
         var seeds = given.isBlank() ? Seeds.from(scenario.seed(), 1) : Seeds.parse(given);
         var results =

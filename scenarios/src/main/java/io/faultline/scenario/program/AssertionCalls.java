@@ -4,6 +4,7 @@ import io.faultline.report.verdict.Assertion;
 import io.faultline.report.verdict.AssertionType;
 import io.faultline.report.verdict.Assertions;
 import io.faultline.report.verdict.Assertions.Unnamed;
+import io.faultline.toolchain.Directories;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -106,7 +107,7 @@ public final class AssertionCalls {
         var calls = new AssertionCalls();
         try {
             if (Files.isDirectory(place)) {
-                for (var file : ClassPath.files(place).stream().sorted().toList()) {
+                for (var file : Directories.files(place).stream().sorted().toList()) {
                     if (file.toString().endsWith(CLASS)) {
                         calls.readClass(Files.readAllBytes(file));
                     }

@@ -1,16 +1,14 @@
 package io.faultline.scenario.program;
 
 import io.faultline.scenario.format.Names;
+import io.faultline.toolchain.BuildTool;
+import io.faultline.toolchain.FileMemo;
 
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.FileSystemNotFoundException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -32,7 +30,6 @@ public record ClassPath(List<Path> places) {
 
     private static final String ALL = "*";
     private static final String UP = "..";
-    private static final int MOST_FILES = 100_000;
     private static final FileMemo<Path, List<String>> MANIFESTS = new FileMemo<>();
 
     /// Parses a class path in Java's syntax: `lib/*` stands for all jars in a directory, here
@@ -174,34 +171,6 @@ public record ClassPath(List<Path> places) {
                     "%s names '%s', but there is no such directory%s"
                             .formatted(whence, part, hint(folder)),
                     e);
-        }
-    }
-
-    /// Lists the readable files under a directory. Stops at a limit, in case the directory holds
-    /// far more than classes, as a home directory does.
-    static List<Path> files(Path folder) {
-        var found = new ArrayList<Path>();
-        try {
-            Files.walkFileTree(
-                    folder,
-                    new SimpleFileVisitor<>() {
-                        @Override
-                        public FileVisitResult visitFile(
-                                Path file, BasicFileAttributes attributes) {
-                            found.add(file);
-                            return found.size() < MOST_FILES
-                                    ? FileVisitResult.CONTINUE
-                                    : FileVisitResult.TERMINATE;
-                        }
-
-                        @Override
-                        public FileVisitResult visitFileFailed(Path file, IOException e) {
-                            return FileVisitResult.CONTINUE;
-                        }
-                    });
-            return found;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 

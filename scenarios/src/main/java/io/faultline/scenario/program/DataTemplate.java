@@ -4,6 +4,7 @@ import io.faultline.scenario.service.NativeServer;
 import io.faultline.scenario.service.ServerInstallation;
 import io.faultline.supervisor.NativeCommand;
 import io.faultline.supervisor.file.FileTemplate;
+import io.faultline.toolchain.CacheEntry;
 
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,5 +1,7 @@
 package io.faultline.scenario.program;
 
+import io.faultline.toolchain.BuildEnvironment;
+
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

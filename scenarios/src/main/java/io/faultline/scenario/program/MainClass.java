@@ -2,14 +2,16 @@ package io.faultline.scenario.program;
 
 import io.faultline.client.Entries;
 import io.faultline.scenario.format.Names;
+import io.faultline.toolchain.Directories;
+import io.faultline.toolchain.FileMemo;
+import io.faultline.toolchain.MainClasses;
+import io.faultline.toolchain.SourceFile;
 
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
-import java.lang.classfile.constantpool.ClassEntry;
-import java.lang.reflect.AccessFlag;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -18,14 +20,11 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /// The main class of a program under test. Inspects class files, without loading them, to verify
-/// that the class exists and has a `main` method, and to discover candidate main classes.
+/// that the class exists and has a `main` method.
 ///
 /// @param name the fully qualified class name
 /// @param places the jars and directories to search
@@ -34,46 +33,12 @@ public record MainClass(String name, List<Path> places) {
     private static final String CLASS = ".class";
     private static final FileMemo<MainClass, Optional<byte[]>> CLASS_FILES = new FileMemo<>();
 
-    /// The `Main-Class` attribute of a jar's manifest.
-    static Optional<String> namedBy(Path place) {
-        try (var jar = new JarFile(place.toFile())) {
-            return Optional.ofNullable(jar.getManifest())
-                    .map(it -> it.getMainAttributes().getValue(Attributes.Name.MAIN_CLASS));
-        } catch (IOException e) {
-            return Optional.empty(); // A directory, or an invalid jar that is reported elsewhere.
-        }
-    }
-
-    /// The names of the classes with a `main` method in some directories, sorted. If there are
-    /// Spring Boot applications among them, the other classes are assumed to be tools and omitted.
-    static List<String> candidates(List<Path> directories) throws IOException {
-        var found = new TreeMap<String, ClassModel>();
-        for (var file : directories.stream().flatMap(it -> ClassPath.files(it).stream()).toList()) {
-            if (file.toString().endsWith(CLASS)) {
-                var type = ClassFile.of().parse(file);
-                if (hasMain(type)) {
-                    found.put(type.thisClass().asInternalName().replace('/', '.'), type);
-                }
-            }
-        }
-        var applications =
-                found.keySet().stream()
-                        .filter(it -> refersTo(found.get(it), "org/springframework/boot/"))
-                        .toList();
-        return applications.isEmpty() ? List.copyOf(found.keySet()) : applications;
-    }
-
     /// Whether the class uses Faultline's Java clients, and its class path does not contain them.
     public boolean lacksClients() {
-        return find(name).filter(it -> refersTo(it, SourceFile.CLIENTS + "/")).isPresent()
+        return find(name)
+                        .filter(it -> MainClasses.refersTo(it, SourceFile.CLIENTS + "/"))
+                        .isPresent()
                 && find(Entries.class.getName()).isEmpty();
-    }
-
-    private static boolean refersTo(ClassModel type, String prefix) {
-        return StreamSupport.stream(type.constantPool().spliterator(), false)
-                .anyMatch(it ->
-                        it instanceof ClassEntry named
-                                && named.asInternalName().startsWith(prefix));
     }
 
     private URLClassLoader loader() {
@@ -91,7 +56,7 @@ public record MainClass(String name, List<Path> places) {
                             .formatted(name, Names.hint(name, all())));
         }
         while (type.isPresent()) {
-            if (hasMain(type.get())) {
+            if (MainClasses.hasMain(type.get())) {
                 return Optional.empty();
             }
             var above = type.get().superclass().map(it -> it.asInternalName());
@@ -140,14 +105,6 @@ public record MainClass(String name, List<Path> places) {
         }
     }
 
-    private static boolean hasMain(ClassModel type) {
-        return type.methods().stream()
-                .filter(method -> method.methodName().equalsString("main"))
-                .filter(method -> !method.flags().has(AccessFlag.PRIVATE))
-                .map(method -> method.methodType().stringValue())
-                .anyMatch(it -> it.equals("([Ljava/lang/String;)V") || it.equals("()V"));
-    }
-
     /// The names of all classes on the class path, for spelling suggestions.
     private List<String> all() {
         return places.stream()
@@ -160,7 +117,7 @@ public record MainClass(String name, List<Path> places) {
 
     private static Stream<String> files(Path place) {
         if (Files.isDirectory(place)) {
-            return ClassPath.files(place).stream()
+            return Directories.files(place).stream()
                     .map(file ->
                             place.relativize(file).toString().replace(File.separatorChar, '/'));
         }

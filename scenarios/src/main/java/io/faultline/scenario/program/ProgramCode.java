@@ -1,14 +1,20 @@
 package io.faultline.scenario.program;
 
 import io.faultline.model.RecordCopier;
+import io.faultline.toolchain.Libraries;
+import io.faultline.toolchain.Project;
+import io.faultline.toolchain.ProjectModules;
+import io.faultline.toolchain.SourceFile;
 
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The code of one version of a program under test, with methods to validate it and compute its
@@ -27,6 +33,23 @@ public record ProgramCode(
     /// Whether the setting `main` names a source file instead of a class.
     public static boolean isSource(String main) {
         return main.endsWith(SourceFile.SUFFIX);
+    }
+
+    /// Completes `main` of a program and of its versions from their projects.
+    public static ProgramSettings withMainClasses(ProgramSettings program) {
+        var versions = program.versions().map(LinkedHashMap::new);
+        versions.ifPresent(all ->
+                all.replaceAll(
+                        (_, it) -> RecordCopier.in(it, "main", main(it.main(), it.project()))));
+        return RecordCopier.in(
+                program, "main", main(program.main(), program.project()), "versions", versions);
+    }
+
+    private static Optional<String> main(Optional<String> given, Optional<Project> project) {
+        return given.or(() ->
+                project.map(it -> new ProjectModules(it).module().mainClasses())
+                        .filter(mains -> mains.size() == 1)
+                        .map(List::getFirst));
     }
 
     /// This version, followed by the versions to which a restart can switch.
@@ -66,14 +89,15 @@ public record ProgramCode(
         return sourceFile().stream().flatMap(file -> file.used().stream());
     }
 
-    /// The reason why the libraries cannot be resolved; empty if they can.
-    public Optional<String> missingLibraries() {
-        try {
-            shared.specified(settings);
-            return Optional.empty();
-        } catch (IllegalArgumentException e) {
-            return Optional.of(e.getMessage());
-        }
+    /// The libraries that Maven has to resolve. For a service, this chooses the server.
+    ///
+    /// @throws IllegalArgumentException if the list is invalid, or the service has no server
+    public Optional<Libraries> libraries() {
+        return settings.isNative()
+                ? Optional.empty()
+                : settings.service()
+                        .map(service -> new Libraries(service.libraries()))
+                        .or(() -> Libraries.of(shared.libraries(settings)));
     }
 
     /// Why its source file does not compile or its main class cannot start. A missing source file
@@ -133,7 +157,7 @@ public record ProgramCode(
                         .filter(it -> !isSource(it))
                         .orElseGet(() -> compiled.orElseThrow().main());
         var classPath =
-                compiled.map(SourceFile.Compiled::classPath)
+                compiled.map(this::classPath)
                         .or(() -> shared.specified(settings).map(it -> withClients(main, it)))
                         .orElseGet(SharedClassPath::ofCaller);
         return RecordCopier.in(
@@ -148,8 +172,14 @@ public record ProgramCode(
                 Optional.empty());
     }
 
+    private String classPath(SourceFile.Compiled compiled) {
+        return Stream.of("" + compiled.classes(), "" + compiled.clients(), givenClassPath())
+                .filter(entry -> !entry.isEmpty())
+                .collect(Collectors.joining(File.pathSeparator));
+    }
+
     private Optional<SourceFile> sourceFile() {
-        return source.map(file -> new SourceFile(Path.of(file), givenClassPath()));
+        return source.map(file -> new SourceFile(Path.of(file), givenPlaces()));
     }
 
     /// Empty if neither the scenario nor the command line names one.

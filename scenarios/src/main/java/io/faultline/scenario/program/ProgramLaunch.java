@@ -10,6 +10,8 @@ import io.faultline.model.runtime.launch.JvmOptions.Ignored;
 import io.faultline.model.runtime.launch.LaunchSpec;
 import io.faultline.model.runtime.launch.OptionVariable;
 import io.faultline.scenario.format.Literal;
+import io.faultline.toolchain.Directories;
+import io.faultline.toolchain.UserCache;
 
 import java.io.File;
 import java.nio.file.Files;
@@ -208,7 +210,7 @@ public record ProgramLaunch(
                 .limit(1)
                 .filter(ProgramLaunch::isLauncher)
                 .flatMap(jar -> directories(List.of(jar)).stream())
-                .flatMap(directory -> ClassPath.files(directory).stream())
+                .flatMap(directory -> Directories.files(directory).stream())
                 .filter(file -> file.toString().endsWith(".jar") && Files.isRegularFile(file))
                 .sorted();
     }

@@ -9,6 +9,9 @@ import io.faultline.scenario.format.Yaml;
 import io.faultline.scenario.format.Yaml.Mapping;
 import io.faultline.scenario.format.Yaml.Scalar;
 import io.faultline.scenario.format.Yaml.Sequence;
+import io.faultline.toolchain.FileMemo;
+import io.faultline.toolchain.MainClasses;
+import io.faultline.toolchain.SourceFile;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,8 +25,8 @@ import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
 /// Preprocesses the `programs` section of a scenario's YAML tree. Makes all paths absolute and
-/// checks that they exist, so that the scenario means the same in any directory. Also builds
-/// projects, infers main classes, and derives the topology from the programs' hosts.
+/// checks that they exist, so that the scenario means the same in any directory. Also takes the
+/// main class from a jar's manifest, and derives the topology from the programs' hosts.
 ///
 /// @param inputs locates the scenario file and collects problems
 public record ProgramPaths(DataFiles inputs) {
@@ -33,6 +36,7 @@ public record ProgramPaths(DataFiles inputs) {
     private static final String CLASS_PATH = "classPath";
     private static final String DIRECTORY = "directory";
     private static final String FILES = "files";
+    private static final String PROJECT = "project";
     private static final String MAIN = "main";
 
     private static final FileMemo<Path, Boolean> VALID_JARS = new FileMemo<>();
@@ -44,24 +48,18 @@ public record ProgramPaths(DataFiles inputs) {
         }
         var found = changed(withAgents(programs), CLASS_PATH, this::classPath);
         var names = new ArrayList<Yaml>();
-        var projects = new ProjectSettings(inputs);
         var options = new JvmOptionSettings(inputs);
         options.check(programs);
         for (var entry : programs.entries()) {
             if (entry.value() instanceof Mapping program) {
                 options.check(program);
-                var built =
-                        projects.fill(
-                                changed(
-                                        withDirectory(withAgents(program)),
-                                        CLASS_PATH,
-                                        this::classPath),
-                                program.get("like").isPresent());
                 var own =
                         changed(
-                                named(built, found.get(CLASS_PATH)),
+                                named(
+                                        withCode(withDirectory(withAgents(program))),
+                                        found.get(CLASS_PATH)),
                                 "versions",
-                                it -> versions(it, projects));
+                                this::versions);
                 found =
                         found.with(
                                 entry.name(),
@@ -76,7 +74,6 @@ public record ProgramPaths(DataFiles inputs) {
             }
         }
         options.remark();
-        MavenCommand.searchFrom(folder(programs.place()));
         return ClusterRoles.addTo(scenario, programs)
                 .with(PROGRAMS, found)
                 .completed(TOPOLOGY, new Mapping(programs.place(), List.of()))
@@ -102,18 +99,36 @@ public record ProgramPaths(DataFiles inputs) {
                 .in(settings);
     }
 
-    private Yaml versions(Yaml given, ProjectSettings projects) {
+    private Mapping withCode(Mapping program) {
+        return changed(changed(program, CLASS_PATH, this::classPath), PROJECT, this::project);
+    }
+
+    private Yaml project(Yaml given) {
+        if (given instanceof Mapping build) {
+            return changed(build, DIRECTORY, this::project);
+        }
+        return given instanceof Scalar(var place, _, var type)
+                        && type != Yaml.Type.REFUSED
+                        && type != Yaml.Type.NULL
+                        && folder(given) instanceof Scalar directory
+                ? new Scalar(place, directory.text(), Yaml.Type.TEXT)
+                : given;
+    }
+
+    private Yaml versions(Yaml given) {
         if (!(given instanceof Mapping versions)) {
             return given;
         }
         var filled = versions;
         for (var entry : versions.entries()) {
             if (entry.value() instanceof Mapping version) {
-                var built = projects.fill(changed(version, CLASS_PATH, this::classPath), true);
                 filled =
                         filled.with(
                                 entry.name(),
-                                changed(changed(built, DIRECTORY, this::folder), MAIN, this::main));
+                                changed(
+                                        changed(withCode(version), DIRECTORY, this::folder),
+                                        MAIN,
+                                        this::main));
             }
         }
         return filled;
@@ -149,14 +164,14 @@ public record ProgramPaths(DataFiles inputs) {
     ///
     /// @param common the class path shared by all programs
     private static Mapping named(Mapping program, Optional<Yaml> common) {
-        if (Stream.of(MAIN, "like", "service", "command")
+        if (Stream.of(MAIN, PROJECT, "like", "service", "command")
                         .anyMatch(key -> program.get(key).isPresent())
                 || !(program.get(CLASS_PATH).or(() -> common).orElse(null)
                         instanceof Scalar(var place, var text, var type))) {
             return program;
         }
         return Optional.of(Path.of(text))
-                .flatMap(MainClass::namedBy)
+                .flatMap(MainClasses::namedBy)
                 .map(name -> program.completed(MAIN, new Scalar(place, name, type)))
                 .orElse(program);
     }

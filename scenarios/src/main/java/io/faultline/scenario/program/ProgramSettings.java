@@ -5,6 +5,8 @@ import io.faultline.model.Setting;
 import io.faultline.scenario.format.Literal;
 import io.faultline.scenario.service.ServerSettings;
 import io.faultline.scenario.service.ServiceKind;
+import io.faultline.toolchain.Library;
+import io.faultline.toolchain.Project;
 
 import java.time.Duration;
 import java.util.Collection;
@@ -178,7 +180,7 @@ public record ProgramSettings(
                     "'server' applies only to a service; remove it, or add one, as in service:"
                             + " postgres");
         }
-        if (Stream.of(main, like, service, command).allMatch(Optional::isEmpty)) {
+        if (Stream.of(main, project, like, service, command).allMatch(Optional::isEmpty)) {
             throw new IllegalArgumentException(
                     "a program must have service, command, project (a Maven or Gradle directory),"
                             + " main (a fully qualified class name), like (another program), or a"

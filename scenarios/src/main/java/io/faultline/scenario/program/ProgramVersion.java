@@ -2,6 +2,8 @@ package io.faultline.scenario.program;
 
 import io.faultline.model.Setting;
 import io.faultline.scenario.format.Literal;
+import io.faultline.toolchain.Library;
+import io.faultline.toolchain.Project;
 
 import java.util.List;
 import java.util.Optional;

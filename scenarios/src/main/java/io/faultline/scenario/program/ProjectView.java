@@ -1,6 +1,9 @@
 package io.faultline.scenario.program;
 
 import io.faultline.supervisor.file.FileTemplate;
+import io.faultline.toolchain.Directories;
+import io.faultline.toolchain.UnwatchedFiles;
+import io.faultline.toolchain.UserCache;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -68,7 +71,7 @@ final class ProjectView {
     /// The directory's entries, without hidden ones and installed packages.
     List<Path> entries() {
         try {
-            return BuildInputs.entries(directory).stream()
+            return Directories.entries(directory).stream()
                     .sorted()
                     .filter(it -> Files.exists(it) && access(it) == FileTemplate.Access.PRIVATE)
                     .toList();

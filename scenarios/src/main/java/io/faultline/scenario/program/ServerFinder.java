@@ -5,6 +5,9 @@ import io.faultline.scenario.service.NativeServer;
 import io.faultline.scenario.service.ServerInstallation;
 import io.faultline.scenario.service.ServerSettings;
 import io.faultline.scenario.service.ServiceKind;
+import io.faultline.toolchain.BuildEnvironment;
+import io.faultline.toolchain.CondaEnvironments;
+import io.faultline.toolchain.UserCache;
 
 import java.io.File;
 import java.io.IOException;

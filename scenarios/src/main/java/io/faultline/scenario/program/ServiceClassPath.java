@@ -2,6 +2,8 @@ package io.faultline.scenario.program;
 
 import io.faultline.scenario.service.ServiceKind;
 import io.faultline.substitute.Substitute;
+import io.faultline.toolchain.CacheEntry;
+import io.faultline.toolchain.Libraries;
 
 import java.io.File;
 import java.io.IOException;

@@ -1,5 +1,9 @@
 package io.faultline.scenario.program;
 
+import io.faultline.toolchain.Libraries;
+import io.faultline.toolchain.Library;
+import io.faultline.toolchain.ProjectModules;
+
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
@@ -11,16 +15,6 @@ import java.util.stream.Stream;
 /// each program's effective class path, which may run Maven or Gradle and throws
 /// [IllegalArgumentException] if that fails.
 public record SharedClassPath(Optional<String> classPath, List<Library> libraries) {
-
-    /// Why the shared libraries cannot be resolved, if they cannot.
-    public Optional<String> missingLibraries() {
-        try {
-            joined(classPath, libraries);
-            return Optional.empty();
-        } catch (IllegalArgumentException e) {
-            return Optional.of(e.getMessage());
-        }
-    }
 
     /// The jars and directories of a program: those that the scenario specifies, or else those of
     /// the caller.
@@ -55,9 +49,7 @@ public record SharedClassPath(Optional<String> classPath, List<Library> librarie
     private static Optional<String> joined(Optional<String> classPath, List<Library> libraries) {
         return Stream.concat(
                         classPath.stream(),
-                        libraries.isEmpty()
-                                ? Stream.empty()
-                                : Stream.of(Libraries.of(libraries).classPath()))
+                        Libraries.of(libraries).map(Libraries::classPath).stream())
                 .reduce((one, other) -> one + File.pathSeparator + other);
     }
 

@@ -2,6 +2,8 @@ package io.faultline.scenario.program;
 
 import io.faultline.model.runtime.TransformedClasses;
 import io.faultline.model.runtime.patch.CallRedirector;
+import io.faultline.toolchain.Directories;
+import io.faultline.toolchain.UserCache;
 
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -37,7 +39,7 @@ public final class TransformedClassFiles {
         try {
             var checksum = new CRC32C();
             for (var file :
-                    ClassPath.files(Path.of(source.getLocation().toURI()).toRealPath()).stream()
+                    Directories.files(Path.of(source.getLocation().toURI()).toRealPath()).stream()
                             .sorted()
                             .toList()) {
                 checksum.update(Files.readAllBytes(file));

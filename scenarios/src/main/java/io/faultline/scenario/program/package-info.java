@@ -1,3 +1,3 @@
-/// Prepares the programs of a scenario before a run: class paths, Maven libraries, compiled source
-/// files, initial files, and the cache that holds them.
+/// The settings of a scenario's programs, and how each one is launched: its class path or command,
+/// its initial files, and the server that a service runs. [io.faultline.toolchain] builds the code.
 package io.faultline.scenario.program;

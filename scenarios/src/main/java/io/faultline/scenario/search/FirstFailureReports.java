@@ -6,8 +6,8 @@ import io.faultline.report.WholeFile;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.campaign.Campaign;
 import io.faultline.scenario.campaign.RunRecord;
-import io.faultline.scenario.program.CacheEntry;
 import io.faultline.scenario.program.InputCopies;
+import io.faultline.toolchain.CacheEntry;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

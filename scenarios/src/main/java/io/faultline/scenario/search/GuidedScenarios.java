@@ -135,7 +135,8 @@ public final class GuidedScenarios {
 
     private static boolean means(Path file, Scenario scenario) {
         try {
-            return ScenarioWriter.write(new ScenarioParser().parse(Source.of(file), Map.of()))
+            return ScenarioWriter.write(
+                            new ScenarioParser().read(Source.of(file), Map.of()).build().scenario())
                     .equals(ScenarioWriter.write(scenario));
         } catch (ScenarioException _) {
             return false;

@@ -127,7 +127,10 @@ final class ScenarioTextEditor {
     private static boolean means(String text, String scenario) {
         try {
             var read =
-                    new ScenarioParser(Judge.VOCABULARY).parse(new Source("tuned", text), Map.of());
+                    new ScenarioParser(Judge.VOCABULARY)
+                            .read(new Source("tuned", text), Map.of())
+                            .build()
+                            .scenario();
             return withoutComments(ScenarioWriter.write(read)).equals(withoutComments(scenario));
         } catch (ScenarioException e) {
             return false;

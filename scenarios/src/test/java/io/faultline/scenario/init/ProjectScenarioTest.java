@@ -3,8 +3,8 @@ package io.faultline.scenario.init;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.faultline.scenario.program.Project;
-import io.faultline.scenario.program.ProjectModule;
+import io.faultline.toolchain.Project;
+import io.faultline.toolchain.ProjectModule;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

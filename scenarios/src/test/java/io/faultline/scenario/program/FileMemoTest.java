@@ -2,6 +2,8 @@ package io.faultline.scenario.program;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.toolchain.FileMemo;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

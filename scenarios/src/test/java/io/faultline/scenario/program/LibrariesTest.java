@@ -7,6 +7,9 @@ import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.ScenarioWriter;
+import io.faultline.scenario.Sketch;
+import io.faultline.scenario.Source;
+import io.faultline.toolchain.Libraries;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,9 +20,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
-import java.util.stream.Stream;
 
 /// `libraries` lists artifacts, BOMs and exclusions, which any available Maven resolves.
 class LibrariesTest {
@@ -44,7 +44,7 @@ class LibrariesTest {
                 directory.resolve("App.java"),
                 "class App { public static void main(String[] arguments) {} }");
         var file = Files.writeString(directory.resolve("app.yaml"), SCENARIO.formatted(libraries));
-        return new ScenarioParser().parse(file);
+        return Sketch.of(Source.of(file)).scenario();
     }
 
     private void refuses(String libraries, String... parts) {
@@ -71,33 +71,9 @@ class LibrariesTest {
         refuses(libraries, "app.yaml:" + place + ":", message);
     }
 
-    @Test
-    void theInstalledMavenComesBeforeAWrapperAboveTheScenario() throws IOException {
-        var below = Files.createDirectory(directory.resolve("sim"));
-        var environment = new BuildEnvironment(Map.of("PATH", directory.toString()));
-        assertThat(MavenCommand.find(environment, Stream.of(below))).isEmpty();
-        var wrapper = Files.createFile(directory.resolve("mvnw"));
-        assertThat(MavenCommand.find(environment, Stream.of(below)))
-                .contains(new MavenCommand(List.of("sh", wrapper.toString()), directory));
-        var installed = Files.createFile(directory.resolve("mvn"));
-        assertThat(installed.toFile().setExecutable(true)).isTrue();
-        assertThat(MavenCommand.find(environment, Stream.of(below)).orElseThrow().words())
-                .containsExactly(installed.toString());
-    }
-
-    @Test
-    void withoutMavenAWrapperIsAlwaysFoundInACheckout() {
-        assertThat(
-                        MavenCommand.find(new BuildEnvironment(Map.of()))
-                                .orElseThrow()
-                                .words()
-                                .getLast())
-                .endsWith("mvnw");
-    }
-
     private static String classPath(Scenario scenario) {
         var program = scenario.programs().orElseThrow().programs().get("app");
-        return Libraries.of(program.libraries().orElseThrow()).classPath();
+        return Libraries.of(program.libraries().orElseThrow()).orElseThrow().classPath();
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.ScenarioParser;
@@ -12,9 +13,10 @@ import io.faultline.scenario.ScenarioPathRewriter;
 import io.faultline.scenario.ScenarioWriter;
 import io.faultline.scenario.Sketch;
 import io.faultline.scenario.Source;
-import io.faultline.scenario.Vocabulary;
 import io.faultline.scenario.cli.Main;
 import io.faultline.scenario.store.BuildManifest;
+import io.faultline.toolchain.Project;
+import io.faultline.toolchain.ProjectModules;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -63,7 +65,10 @@ class ProjectTest {
 
     private Scenario read(String project) throws IOException {
         write("sim/app.yaml", SCENARIO.replace("PROJECT", project));
-        return new ScenarioParser(Vocabulary.ANY, remarks::add).parse(root.resolve("sim/app.yaml"));
+        return new ScenarioParser()
+                .read(Source.of(root.resolve("sim/app.yaml")), Map.of())
+                .build(remarks::add)
+                .scenario();
     }
 
     private void refuses(String project, String... parts) {
@@ -207,6 +212,7 @@ class ProjectTest {
 
     private void runsAndRebuildsOnlyAfterAChange(String project) throws IOException {
         var scenario = read(project);
+        Run.of(new ScenarioParser().parse(root.resolve("sim/app.yaml")), "", "").mustHold();
         var first = BuildManifest.of(Stream.of(scenario));
         Sketch.of(Source.of(root.resolve("sim/app.yaml"))).seed(2).run().mustHold();
         var results = root.resolve("out");
@@ -269,5 +275,38 @@ class ProjectTest {
     void aDirectoryWithoutABuildIsRefused() {
         refuses(".", "project must be a directory with a pom.xml");
         refuses("../sum", "no such directory", "did you mean 'sim'?");
+    }
+
+    @Test
+    void parsingBuildsNothing() throws IOException {
+        write("pom.xml", pom("app", ""));
+        write("mvnw", "echo >> %s/calls; exit 1".formatted(root));
+        write("sim/app.yaml", SCENARIO.replace("PROJECT", ".."));
+
+        var parsed = new ScenarioParser().read(Source.of(root.resolve("sim/app.yaml")), Map.of());
+
+        assertThat(root.resolve("calls")).doesNotExist();
+        assertThatExceptionOfType(ScenarioException.class).isThrownBy(parsed::build);
+        assertThat(root.resolve("calls")).exists();
+    }
+
+    @Test
+    void anInvalidScenarioIsRejectedBeforeItsProjectIsBuilt() throws IOException {
+        write("pom.xml", pom("app", ""));
+        write("mvnw", "echo >> %s/calls; exit 1".formatted(root));
+        write("sim/app.yaml", SCENARIO.replace("PROJECT", "..") + "sead: 1\n");
+        var err = new StringWriter();
+        var out = new PrintWriter(err, true);
+
+        int code = Main.run(out, out, "run", root.resolve("sim/app.yaml").toString());
+
+        assertThat(code).isEqualTo(65);
+        assertThat(err.toString()).contains("did you mean 'seed'?");
+        assertThat(root.resolve("calls")).doesNotExist();
+    }
+
+    @Test
+    void anInvalidJdkIsReportedAtItsLine() {
+        refuses("{ directory: .., jdk: 1 }", "app.yaml:4:", "jdk must be a major version");
     }
 }

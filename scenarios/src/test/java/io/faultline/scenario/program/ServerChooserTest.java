@@ -9,6 +9,7 @@ import io.faultline.scenario.service.ServerInstallation;
 import io.faultline.scenario.service.ServerSettings;
 import io.faultline.scenario.service.ServerSettings.SubstituteUse;
 import io.faultline.scenario.service.ServiceKind;
+import io.faultline.toolchain.BuildEnvironment;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -1,0 +1,156 @@
+package io.faultline.scenario;
+
+import io.faultline.scenario.client.Clients;
+import io.faultline.scenario.client.DriverClassPath;
+import io.faultline.scenario.format.Names;
+import io.faultline.scenario.format.Place;
+import io.faultline.scenario.format.Problems;
+import io.faultline.scenario.format.SettingLocations;
+import io.faultline.scenario.program.ProgramCode;
+import io.faultline.scenario.program.ProgramLaunch;
+import io.faultline.scenario.program.ProgramSettings;
+import io.faultline.toolchain.BuildEnvironment;
+import io.faultline.toolchain.Libraries;
+import io.faultline.toolchain.Project;
+import io.faultline.toolchain.ProjectModules;
+
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// The stage between validation and the first run of a scenario. It builds the projects, resolves
+/// the libraries, prepares the servers and compiles the source files of all programs and clients.
+/// The results are cached, so a run only looks them up. A failure is reported at the setting that
+/// causes it, and so only once if that setting is inherited.
+final class BuildStage {
+
+    private static final List<String> LIBRARY_KEYS = List.of("libraries", "server", "service");
+    private static final List<String> CODE_KEYS =
+            List.of(
+                    "command",
+                    "directory",
+                    "main",
+                    "project.directory",
+                    "project",
+                    "libraries",
+                    "classPath");
+
+    private final SettingLocations places;
+    private final BuildEnvironment environment;
+    private final Problems problems = new Problems();
+
+    /// @param folder the directory of the scenario file
+    BuildStage(Programs programs, SettingLocations places, Optional<Path> folder) {
+        var projects = programs.projects().values().stream().map(it -> Path.of(it.directory()));
+        this.places = places;
+        this.environment =
+                new BuildEnvironment(
+                        System.getenv(), Stream.concat(projects, folder.stream()).toList());
+    }
+
+    /// Returns the programs with the main classes of their projects.
+    ///
+    /// @param progress receives a message before a project is built
+    /// @throws ScenarioException if something cannot be built or started
+    Programs build(Programs given, Optional<Clients> clients, Consumer<String> progress) {
+        buildProjects(given, progress);
+        var programs = given.withMainClasses();
+        programs.programs().forEach(this::checkMainClass);
+        failOnProblems();
+        if (resolve(
+                () -> Libraries.of(programs.libraries()).stream(),
+                places.of("programs.libraries"))) {
+            for (var code : programs.code()) {
+                code.allVersions().forEach(this::buildCode);
+                checkAgents(code, programs.launch(code.name()));
+            }
+        }
+        clients.map(Clients::clients)
+                .orElse(Map.of())
+                .forEach((name, client) ->
+                        resolve(
+                                () -> DriverClassPath.libraries(client, programs::service),
+                                places.of("clients." + name)));
+        failOnProblems();
+        return programs;
+    }
+
+    /// A project is built once, however many programs use it.
+    private void buildProjects(Programs programs, Consumer<String> progress) {
+        var built = new HashSet<Project>();
+        programs.projects()
+                .forEach((path, project) -> {
+                    try {
+                        if (built.add(project)) {
+                            new ProjectModules(project).module(environment, progress);
+                        }
+                    } catch (IllegalArgumentException e) {
+                        problems.add(places.near(path + ".project.directory"), e.getMessage());
+                    }
+                });
+        failOnProblems();
+    }
+
+    private void checkMainClass(String name, ProgramSettings program) {
+        if (program.project().isPresent() && program.main().isEmpty() && program.like().isEmpty()) {
+            var mains = new ProjectModules(program.project().get()).module().mainClasses();
+            problems.add(
+                    places.near("programs." + name + ".project.directory"),
+                    mains.isEmpty()
+                            ? "the project has no class with a main method; set main"
+                            : "the project has several main classes; set main to one of "
+                                    + Names.listed(mains));
+        }
+    }
+
+    private void buildCode(ProgramCode code) {
+        var path = "programs." + code.name() + code.version().map(".versions."::concat).orElse("");
+        var libraries = first(LIBRARY_KEYS.stream().map(key -> path + "." + key));
+        if (resolve(() -> code.libraries().stream(), libraries)) {
+            first(CODE_KEYS.stream().map(key -> path + "." + key))
+                    .ifPresent(place -> code.mistake().ifPresent(it -> problems.add(place, it)));
+        }
+    }
+
+    private void checkAgents(ProgramCode code, ProgramLaunch launch) {
+        var own = "programs." + code.name();
+        var place =
+                first(
+                        Stream.of(
+                                own + ".jvmOptions",
+                                own + ".environment",
+                                "programs.jvmOptions",
+                                own));
+        code.allVersions()
+                .flatMap(version -> version.agentMistake(launch).stream())
+                .forEach(problem -> problems.add(place.orElseThrow(), problem));
+    }
+
+    /// Returns whether Maven could resolve all libraries.
+    ///
+    /// @param setting where to report a failure; empty if the libraries are inherited
+    private boolean resolve(Supplier<Stream<Libraries>> libraries, Optional<Place> setting) {
+        try {
+            libraries.get().forEach(it -> it.classPath(environment));
+            return true;
+        } catch (IllegalArgumentException e) {
+            setting.ifPresent(place -> problems.add(place, e.getMessage()));
+            return false;
+        }
+    }
+
+    private Optional<Place> first(Stream<String> paths) {
+        return paths.flatMap(path -> places.of(path).stream()).findFirst();
+    }
+
+    private void failOnProblems() {
+        if (!problems.isEmpty()) {
+            throw ScenarioException.invalid(problems);
+        }
+    }
+}

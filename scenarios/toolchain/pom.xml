@@ -1,0 +1,43 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.faultline</groupId>
+    <artifactId>faultline</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>faultline-toolchain</artifactId>
+  <description>Builds and fetches the code of programs under test with Maven, Gradle, javac and conda</description>
+
+  <dependencies>
+    <dependency><groupId>io.faultline</groupId><artifactId>faultline-reports</artifactId></dependency>
+    <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <!-- This module has no entities. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <proc>none</proc>
+          <annotationProcessorPaths combine.self="override"/>
+        </configuration>
+      </plugin>
+      <!-- If no Maven is installed, the tests use the one that runs this build. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <environmentVariables>
+            <PATH>${env.PATH}${path.separator}${maven.home}/bin</PATH>
+          </environmentVariables>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+</project>

@@ -1,0 +1,160 @@
+package io.faultline.toolchain;
+
+import io.faultline.toolchain.BuildLayout.Role;
+
+import java.io.IOException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// The result of a Maven or Gradle build, stored in the cache with a copy of the compiled classes.
+/// The copy stays valid when the user cleans the project or compiles another branch.
+///
+/// @param reported the paths that the build tool read and wrote, and the artifacts that it used
+/// @param artifacts the digest of these artifacts
+record BuildSnapshot(List<ProjectModule> modules, BuildLayout reported, String artifacts) {
+
+    private static final String NAME = "modules.properties";
+
+    /// Spring Boot omits these jars from a packaged application: they restart the application and
+    /// start Docker.
+    private static final List<String> DEVELOPMENT_ONLY =
+            List.of("spring-boot-devtools-", "spring-boot-docker-compose-");
+
+    /// Builds a project, and stores the result in an empty directory.
+    static void take(ProjectBuild build, ProjectCopy copy, Path to) throws IOException {
+        var work = Files.createDirectory(to.resolve("work"));
+        var compiled = build.compile(copy, work, to.resolve("build.log"));
+        CacheEntry.delete(work);
+        var stored = new Properties();
+        var copies = new LinkedHashMap<Path, Path>();
+        var built = new ArrayList<>(compiled.reported().dedicated(Role.OUTPUT));
+        built.addAll(compiled.reported().dedicated(Role.SHARED_OUTPUT));
+        var jars = new ArrayList<Path>();
+        int count = 0;
+        for (var module : compiled.modules()) {
+            var outputs = copied(module.outputs(), copy, built, to, copies);
+            if (!outputs.isEmpty()) {
+                var key = count++ + ".";
+                var dependencies = copied(module.dependencies(), copy, built, to, copies);
+                dependencies.stream().filter(it -> !it.startsWith(to)).forEach(jars::add);
+                var mains = module.mainClasses();
+                if (module.launcher().isPresent()) {
+                    var jar = module.launcher().get();
+                    var application = copy(jar.getParent(), to.resolve(key + "application"));
+                    stored.put(key + "launcher", application.resolve(jar.getFileName()).toString());
+                    mains = MainClasses.namedBy(jar).stream().toList();
+                }
+                stored.put(key + "directory", module.directory().toString());
+                stored.put(key + "outputs", ProjectModule.joined(outputs));
+                stored.put(key + "dependencies", ProjectModule.joined(dependencies));
+                stored.put(
+                        key + "main",
+                        String.join(
+                                " ", mains.isEmpty() ? MainClasses.candidates(outputs) : mains));
+            }
+        }
+        var reported =
+                compiled.reported()
+                        .with(Role.ARTIFACT, jars.stream().flatMap(BuildSnapshot::withPom))
+                        .with(
+                                Role.ARTIFACT,
+                                build.layout(compiled.reported()).get(Role.ARTIFACT).stream());
+        reported.store(stored);
+        stored.put("artifacts", BuildInputs.ofArtifacts(reported, build.environment));
+        stored.put("modules", Integer.toString(count));
+        try (var out = Files.newOutputStream(to.resolve(NAME))) {
+            stored.store(out, null);
+        }
+    }
+
+    private static Stream<Path> withPom(Path jar) {
+        var name = jar.getFileName().toString();
+        return Stream.of(jar, jar.resolveSibling(name.replaceFirst("\\.jar$", ".pom")));
+    }
+
+    /// A class path in which the build's own products are replaced by copies.
+    private static List<Path> copied(
+            List<Path> places,
+            ProjectCopy project,
+            List<Path> outputs,
+            Path to,
+            Map<Path, Path> copies)
+            throws IOException {
+        var result = new ArrayList<Path>();
+        for (var place : places) {
+            var name = place.getFileName().toString();
+            if (!Files.exists(place)
+                    || name.endsWith(".pom")
+                    || DEVELOPMENT_ONLY.stream().anyMatch(name::startsWith)) {
+                continue;
+            }
+            var original = project.original(place);
+            boolean isProduct =
+                    Files.isDirectory(place)
+                            || !Files.isRegularFile(original)
+                            || Files.mismatch(place, original) >= 0
+                            || BuildLayout.isWithin(original, outputs);
+            if (isProduct && !copies.containsKey(place)) {
+                copies.put(place, copy(place, to.resolve("" + copies.size()).resolve(name)));
+            }
+            result.add(copies.getOrDefault(place, original));
+        }
+        return result;
+    }
+
+    private static Path copy(Path from, Path to) throws IOException {
+        var real = from.toRealPath();
+        Files.createDirectories(to.getParent());
+        try (var files = Files.walk(real, FileVisitOption.FOLLOW_LINKS)) {
+            for (var file : files.toList()) {
+                Files.copy(file, to.resolve(real.relativize(file)));
+            }
+        }
+        return to;
+    }
+
+    static BuildSnapshot read(Path directory) throws IOException {
+        var stored = new Properties();
+        try (var in = Files.newInputStream(directory.resolve(NAME))) {
+            stored.load(in);
+        }
+        return new BuildSnapshot(
+                IntStream.range(0, Integer.parseInt(stored.getProperty("modules")))
+                        .mapToObj(number -> module(stored, number + "."))
+                        .toList(),
+                BuildLayout.read(stored),
+                stored.getProperty("artifacts"));
+    }
+
+    private static ProjectModule module(Properties stored, String key) {
+        return new ProjectModule(
+                Path.of(stored.getProperty(key + "directory")),
+                ProjectModule.split(stored.getProperty(key + "outputs")),
+                ProjectModule.split(stored.getProperty(key + "dependencies")),
+                Stream.of(stored.getProperty(key + "main").split(" "))
+                        .filter(name -> !name.isEmpty())
+                        .toList(),
+                Optional.ofNullable(stored.getProperty(key + "launcher")).map(Path::of));
+    }
+
+    /// Whether all class path entries of the modules still exist.
+    boolean exists() {
+        return modules.stream()
+                .flatMap(module -> ProjectModule.split(module.classPath()).stream())
+                .allMatch(Files::exists);
+    }
+
+    /// Whether the class paths still exist and the artifacts used by the build are unchanged.
+    boolean isCurrent(BuildEnvironment environment) {
+        return exists() && BuildInputs.ofArtifacts(reported, environment).equals(artifacts);
+    }
+}

@@ -1,0 +1,118 @@
+package io.faultline.toolchain;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
+
+/// A directory in Faultline's per-user cache, built on demand under a file lock. The entry stores
+/// the checksums of its files, and is rebuilt if a file is missing or corrupt.
+public record CacheEntry(Path directory) {
+
+    private static final String CHECKSUMS = "checksums";
+
+    /// Serialises builds within this JVM, which may hold a given file lock only once.
+    private static final Object BUILDING = new Object();
+
+    /// Fills an empty directory.
+    @FunctionalInterface
+    public interface Builder {
+        void build(Path directory) throws IOException;
+    }
+
+    /// @param key everything that the entry's content depends on
+    public static CacheEntry of(String kind, String key) {
+        var name = kind + "-" + UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8));
+        return new CacheEntry(UserCache.folder().resolve(name));
+    }
+
+    /// Returns the directory, building it first unless it is intact. Other threads and processes
+    /// wait for the build.
+    public Path get(Builder builder) throws IOException {
+        if (!isIntact()) {
+            synchronized (BUILDING) {
+                try (var lock =
+                        FileChannel.open(
+                                directory.resolveSibling("lock"),
+                                StandardOpenOption.CREATE,
+                                StandardOpenOption.WRITE)) {
+                    lock.lock();
+                    if (!isIntact()) {
+                        delete(directory);
+                        builder.build(Files.createDirectory(directory));
+                        Files.write(directory.resolve(CHECKSUMS), checksums());
+                    }
+                }
+            }
+        }
+        return directory;
+    }
+
+    /// Deletes the entries of a kind, except for the newest ones. Only a [Builder] may call this,
+    /// because it holds the lock.
+    public static void keepNewest(String kind, int count) throws IOException {
+        for (var entry : newestFirst(kind).stream().skip(count).toList()) {
+            delete(entry);
+        }
+    }
+
+    /// The directories of the entries of a kind, whether they are intact or not.
+    static List<Path> newestFirst(String kind) throws IOException {
+        try (var all = Files.list(UserCache.folder())) {
+            return all.filter(entry -> entry.getFileName().toString().startsWith(kind + "-"))
+                    .map(entry -> Map.entry(entry, -entry.toFile().lastModified()))
+                    .sorted(Map.Entry.comparingByValue())
+                    .map(Map.Entry::getKey)
+                    .toList();
+        }
+    }
+
+    /// Forces the next [#get] to rebuild the entry.
+    void invalidate() throws IOException {
+        Files.deleteIfExists(directory.resolve(CHECKSUMS));
+    }
+
+    private boolean isIntact() {
+        try {
+            return Arrays.equals(Files.readAllBytes(directory.resolve(CHECKSUMS)), checksums());
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    private byte[] checksums() throws IOException {
+        var text = new StringBuilder("crc32c\n");
+        for (var file : Directories.files(directory).stream().sorted().toList()) {
+            if (!file.equals(directory.resolve(CHECKSUMS))) {
+                try (var in = new CheckedInputStream(Files.newInputStream(file), new CRC32C())) {
+                    in.transferTo(OutputStream.nullOutputStream());
+                    text.append(Long.toHexString(in.getChecksum().getValue()));
+                }
+                text.append(' ').append(directory.relativize(file)).append('\n');
+            }
+        }
+        return text.toString().getBytes(StandardCharsets.UTF_8);
+    }
+
+    /// Deletes a directory, without following symbolic links.
+    public static void delete(Path directory) throws IOException {
+        if (Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
+            try (var all = Files.walk(directory)) {
+                for (var file : all.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.delete(file);
+                }
+            }
+        }
+    }
+}

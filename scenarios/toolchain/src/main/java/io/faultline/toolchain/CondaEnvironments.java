@@ -1,0 +1,117 @@
+package io.faultline.toolchain;
+
+import io.faultline.report.text.Printable;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/// Creates and caches conda environments, each with one package from conda-forge, such as a JDK or
+/// a database server. Runs the user's own `micromamba`, `mamba` or `conda`, so the user's mirrors
+/// and proxies apply.
+public record CondaEnvironments(
+        BuildEnvironment environment, Path cache, Consumer<String> progress) {
+    private static final String COMPLETE = ".faultline-complete";
+    private static final int QUOTED_LINES = 3;
+
+    public Optional<Path> tool() {
+        return Stream.of("micromamba", "mamba", "conda")
+                .flatMap(name -> environment.command(name).stream())
+                .findFirst();
+    }
+
+    private Path directory(String specification) {
+        return cache.resolve(specification.replace('=', '-'));
+    }
+
+    /// @param specification such as `postgresql=17`
+    public Optional<Path> existing(String specification) {
+        return Optional.of(directory(specification))
+                .filter(it -> Files.exists(it.resolve(COMPLETE)));
+    }
+
+    /// Returns the environment, creating it if necessary; empty if it does not exist and no conda
+    /// tool is installed.
+    ///
+    /// @param remedy advice for the user if the tool fails
+    /// @throws IllegalArgumentException if the tool fails
+    public Optional<Path> get(String specification, String remedy) {
+        return existing(specification)
+                .or(() -> tool().map(tool -> create(tool, specification, remedy)));
+    }
+
+    private Path create(Path tool, String specification, String remedy) {
+        var directory = directory(specification);
+        try (var lock =
+                FileChannel.open(
+                        Files.createDirectories(directory.getParent()).resolve("lock"),
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.WRITE)) {
+            lock.lock();
+            if (existing(specification).isEmpty()) {
+                CacheEntry.delete(directory);
+                install(tool, specification, directory, remedy);
+                Files.createFile(directory.resolve(COMPLETE));
+            }
+            return directory;
+        } catch (IOException e) {
+            throw new IllegalArgumentException(
+                    "%s cannot be installed in %s: %s"
+                            .formatted(specification, directory, e.getMessage()),
+                    e);
+        }
+    }
+
+    private void install(Path tool, String specification, Path directory, String remedy)
+            throws IOException {
+        progress.accept(
+                "installing %s from conda-forge with %s, in %s ..."
+                        .formatted(specification, tool.getFileName(), directory));
+        var process =
+                environment
+                        .process(
+                                List.of(
+                                        tool.toString(),
+                                        "create",
+                                        "--yes",
+                                        "--prefix",
+                                        directory.toString(),
+                                        "--override-channels",
+                                        "--channel",
+                                        "conda-forge",
+                                        specification),
+                                directory.getParent())
+                        .start();
+        process.getOutputStream().close();
+        var last = new ArrayDeque<String>();
+        try (var output = process.inputReader(StandardCharsets.UTF_8)) {
+            output.lines()
+                    .map(String::strip)
+                    .filter(line -> !line.isEmpty())
+                    .forEach(line -> {
+                        progress.accept("  " + Printable.of(line));
+                        last.add(line);
+                        if (last.size() > QUOTED_LINES) {
+                            last.remove();
+                        }
+                    });
+        }
+        if (process.onExit().join().exitValue() != 0) {
+            throw new IllegalArgumentException(
+                    "%s cannot install %s from conda-forge; %s. It says: %s"
+                            .formatted(
+                                    tool.getFileName(),
+                                    specification,
+                                    remedy,
+                                    String.join("; ", last)));
+        }
+    }
+}

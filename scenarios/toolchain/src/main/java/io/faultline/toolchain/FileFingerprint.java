@@ -1,0 +1,57 @@
+package io.faultline.toolchain;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.zip.CRC32C;
+
+/// A fingerprint (size and CRC32C) of an input file of a Maven or Gradle build, used to detect when
+/// the project must be rebuilt.
+///
+/// @param value changes when the file changes
+/// @param variables the environment variables that the file refers to as `env.NAME`
+record FileFingerprint(String value, Set<String> variables) {
+
+    /// A larger file is not read or copied. Its size and modification time stand for its content.
+    static final long LARGE = 16 << 20;
+
+    private static final FileFingerprint UNREADABLE = new FileFingerprint("unreadable", Set.of());
+    private static final Pattern VARIABLE = Pattern.compile("env\\.(\\w+)");
+    private static final FileMemo<Path, FileFingerprint> KNOWN = new FileMemo<>();
+
+    static FileFingerprint of(Path file) {
+        return KNOWN.get(file, List.of(file), () -> read(file));
+    }
+
+    private static FileFingerprint read(Path file) {
+        try {
+            long size = Files.size(file);
+            if (size > LARGE) {
+                return new FileFingerprint(size + " " + Files.getLastModifiedTime(file), Set.of());
+            }
+            var bytes = Files.readAllBytes(file);
+            var checksum = new CRC32C();
+            checksum.update(bytes);
+            return new FileFingerprint(
+                    size + " " + checksum.getValue(),
+                    file.toString().endsWith(".jar") ? Set.of() : variables(bytes));
+        } catch (IOException _) {
+            return UNREADABLE;
+        }
+    }
+
+    private static Set<String> variables(byte[] bytes) {
+        var text = new String(bytes, StandardCharsets.ISO_8859_1);
+        return text.contains("env.")
+                ? VARIABLE.matcher(text)
+                        .results()
+                        .map(it -> it.group(1))
+                        .collect(Collectors.toSet())
+                : Set.of();
+    }
+}

@@ -1,0 +1,127 @@
+package io.faultline.toolchain;
+
+import io.faultline.toolchain.BuildLayout.Role;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Builds a user's Gradle project to obtain the class paths of the programs under test. An init
+/// script adds the task that reports the class paths, so the project needs no plugin.
+final class GradleBuild extends ProjectBuild {
+
+    private static final String SCRIPT = "class-path.gradle";
+
+    GradleBuild(Path directory, List<String> arguments, BuildEnvironment environment) {
+        super(directory, arguments, environment, "Gradle", "gradle");
+    }
+
+    static boolean hasScript(Path directory) {
+        return has(directory, "build") || has(directory, "settings");
+    }
+
+    private static boolean has(Path directory, String script) {
+        return Stream.of(".gradle", ".gradle.kts")
+                .anyMatch(suffix -> Files.isRegularFile(directory.resolve(script + suffix)));
+    }
+
+    @Override
+    Path root() {
+        return upwardsFrom(directory)
+                .filter(at -> has(at, "settings"))
+                .findFirst()
+                .orElse(directory);
+    }
+
+    @Override
+    BuildLayout declared(BuildLayout reported) {
+        return GradleLayout.of(root(), environment, reported);
+    }
+
+    @Override
+    Optional<List<String>> installed() {
+        return environment.command("gradle").map(BuildEnvironment::script);
+    }
+
+    /// The copy is replaced between builds, so a daemon must not remember the state of its files.
+    @Override
+    Compiled compile(ProjectCopy copy, Path work, Path log) throws IOException {
+        var script = work.resolve(SCRIPT);
+        try (var in = GradleBuild.class.getResourceAsStream(SCRIPT)) {
+            Files.copy(in, script);
+        }
+        var reports = Files.createDirectory(work.resolve("modules"));
+        var layouts = Files.createDirectory(work.resolve("layouts"));
+        run(
+                copy,
+                directory,
+                List.of(
+                        "--console=plain",
+                        "--init-script",
+                        script.toString(),
+                        "-Dorg.gradle.configuration-cache=false",
+                        "-Dorg.gradle.vfs.watch=false",
+                        "-Dfaultline.work=" + work,
+                        QUARKUS_LAYOUT,
+                        QUARKUS_NO_IMAGE,
+                        "faultlineClassPath"),
+                log);
+        var modules = new ArrayList<ProjectModule>();
+        for (var report : read(reports)) {
+            modules.add(
+                    new ProjectModule(
+                            copy.original(Path.of(report.getProperty("directory"))),
+                            paths(report, "outputs").toList(),
+                            paths(report, "dependencies").toList(),
+                            Stream.ofNullable(report.getProperty("main")).toList(),
+                            paths(report, "launcher").filter(Files::isRegularFile).findFirst()));
+        }
+        var layout = BuildLayout.EMPTY;
+        for (var report : read(layouts)) {
+            layout =
+                    copy.withOutputs(layout, paths(report, "outputs"))
+                            .with(Role.PROJECT, paths(report, "projects").map(copy::original))
+                            .with(Role.INPUT, paths(report, "inputs").map(copy::original))
+                            .with(Role.REPOSITORY, paths(report, "home").map(copy::original));
+        }
+        return new Compiled(modules, layout);
+    }
+
+    private static List<Properties> read(Path directory) throws IOException {
+        var reports = new ArrayList<Properties>();
+        for (var file : Directories.files(directory).stream().sorted().toList()) {
+            var report = new Properties();
+            try (var in = Files.newInputStream(file)) {
+                report.load(in);
+            }
+            reports.add(report);
+        }
+        return reports;
+    }
+
+    private static Stream<Path> paths(Properties report, String key) {
+        return ProjectModule.split(report.getProperty(key, "")).stream();
+    }
+
+    /// The first compiler error, or else Gradle's "What went wrong" section.
+    @Override
+    Optional<String> firstError(List<String> output) {
+        var account =
+                output.stream()
+                        .dropWhile(line -> !line.equals("* What went wrong:"))
+                        .skip(1)
+                        .takeWhile(line -> !line.startsWith("* "))
+                        .limit(3)
+                        .collect(Collectors.joining(" "));
+        return output.stream()
+                .filter(line -> line.contains(": error: ") || line.startsWith("e: "))
+                .findFirst()
+                .or(() -> Optional.of(account).filter(it -> !it.isEmpty()));
+    }
+}

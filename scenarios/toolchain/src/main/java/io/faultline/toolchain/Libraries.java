@@ -1,0 +1,191 @@
+package io.faultline.toolchain;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/// The Maven libraries of a program in a scenario, resolved to a cached class path. The user's own
+/// Maven resolves them and their dependencies from a generated POM, so the user's mirrors and
+/// credentials apply.
+///
+/// @param artifacts each as `group:artifact:version`; the version may be omitted if a BOM has it
+/// @param boms each as `group:artifact:version`; the first BOM that lists an artifact wins
+/// @param exclusions each as `group:artifact`
+public record Libraries(List<String> artifacts, List<String> boms, List<String> exclusions) {
+
+    private static final String PROJECT =
+            """
+            <project>
+              <modelVersion>4.0.0</modelVersion>
+              <groupId>programs</groupId><artifactId>programs</artifactId><version>1</version>
+              <dependencyManagement><dependencies>%s</dependencies></dependencyManagement>
+              <dependencies>%s</dependencies>
+            </project>
+            """;
+
+    private static final List<String> COORDINATES = List.of("groupId", "artifactId", "version");
+
+    public Libraries {
+        artifacts = List.copyOf(artifacts);
+        boms = List.copyOf(boms);
+        exclusions = List.copyOf(exclusions);
+        if (artifacts.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "libraries must have at least one group:artifact:version; a BOM or an exclusion"
+                            + " applies only to the libraries in the same list");
+        }
+        var unversioned = artifacts.stream().filter(Libraries::lacksVersion).findFirst();
+        if (boms.isEmpty() && unversioned.isPresent()) {
+            throw new IllegalArgumentException(
+                    "a library must be group:artifact:version, unless the list has a { bom: group:artifact:version }; got '%s'"
+                            .formatted(unversioned.get()));
+        }
+    }
+
+    /// @param artifacts each as `group:artifact:version`
+    public Libraries(List<String> artifacts) {
+        this(artifacts, List.of(), List.of());
+    }
+
+    /// Groups the entries of a scenario's `libraries` list; empty if there are none.
+    ///
+    /// @throws IllegalArgumentException if there is no artifact, or one lacks both a version and a
+    ///   BOM
+    public static Optional<Libraries> of(List<Library> entries) {
+        return entries.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new Libraries(
+                                all(entries, Library::artifact),
+                                all(entries, Library::bom),
+                                all(entries, Library::exclude)));
+    }
+
+    private static List<String> all(
+            List<Library> entries, Function<Library, Optional<String>> key) {
+        return entries.stream().flatMap(entry -> key.apply(entry).stream()).toList();
+    }
+
+    private static boolean lacksVersion(String artifact) {
+        return artifact.split(":").length < COORDINATES.size();
+    }
+
+    /// The resolved jars, as a class path. The result is cached, because Maven takes seconds.
+    ///
+    /// @throws IllegalArgumentException if Maven cannot resolve the libraries
+    public String classPath() {
+        return classPath(BuildEnvironment.current());
+    }
+
+    public String classPath(BuildEnvironment environment) {
+        var entry = CacheEntry.of("classpath", toString());
+        try {
+            if (!areThere(read(entry, environment))) {
+                entry.invalidate();
+            }
+            return read(entry, environment);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private String read(CacheEntry entry, BuildEnvironment environment) throws IOException {
+        var kept =
+                entry.get(to -> Files.writeString(to.resolve("classpath"), resolve(environment)));
+        return Files.readString(kept.resolve("classpath"));
+    }
+
+    private static boolean areThere(String classPath) {
+        return Arrays.stream(classPath.split(File.pathSeparator))
+                .allMatch(jar -> Files.exists(Path.of(jar)));
+    }
+
+    private String pom() {
+        var excluded = "<exclusions>" + elements("exclusion", exclusions, "") + "</exclusions>";
+        return PROJECT.formatted(
+                elements("dependency", boms, "<type>pom</type><scope>import</scope>"),
+                elements("dependency", artifacts, excluded));
+    }
+
+    private static String elements(String name, List<String> coordinates, String rest) {
+        return coordinates.stream()
+                .map(it -> "<%1$s>%2$s%3$s</%1$s>".formatted(name, coordinates(it), rest))
+                .collect(Collectors.joining());
+    }
+
+    private static String coordinates(String text) {
+        var parts = text.split(":");
+        var xml = new StringBuilder();
+        for (int i = 0; i < parts.length; i++) {
+            xml.append("<%1$s>%2$s</%1$s>".formatted(COORDINATES.get(i), parts[i]));
+        }
+        return xml.toString();
+    }
+
+    private String resolve(BuildEnvironment environment) throws IOException {
+        var installed = MavenCommand.find(environment).orElseThrow(() -> noMaven(null));
+        var command = new ArrayList<>(installed.words());
+        var folder = Files.createTempDirectory("faultline-libraries-");
+        var found = folder.resolve("classpath");
+        try {
+            command.addAll(
+                    List.of(
+                            "-B",
+                            "-q",
+                            "-f",
+                            Files.writeString(folder.resolve(Pom.NAME), pom()).toString(),
+                            "dependency:build-classpath",
+                            "-DincludeScope=runtime",
+                            "-Dmdep.outputFile=" + found));
+            var maven = start(environment.process(command, installed.directory()));
+            maven.getOutputStream().close();
+            var output = new String(maven.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            if (maven.onExit().join().exitValue() != 0) {
+                throw failure(output);
+            }
+            return Files.readString(found).strip();
+        } finally {
+            CacheEntry.delete(folder);
+        }
+    }
+
+    /// Positions in the generated POM mean nothing to the user.
+    private IllegalArgumentException failure(String output) {
+        var error =
+                MavenCommand.firstError(output.lines().toList())
+                        .orElse(output.strip())
+                        .replaceFirst("\\.? @ line \\d+, column \\d+.*", "");
+        var remedy =
+                artifacts.stream()
+                        .filter(it -> lacksVersion(it) && error.contains(" " + it + ":jar "))
+                        .map("; give %s a version, or add a BOM that lists it"::formatted)
+                        .findFirst();
+        return new IllegalArgumentException(
+                "Maven cannot resolve the libraries: " + error + remedy.orElse(""));
+    }
+
+    private static Process start(ProcessBuilder maven) {
+        try {
+            return maven.start();
+        } catch (IOException e) {
+            throw noMaven(e);
+        }
+    }
+
+    private static IllegalArgumentException noMaven(IOException cause) {
+        return new IllegalArgumentException(
+                "libraries, services and Kafka clients require Maven, which cannot be started; put"
+                    + " mvn on the PATH, add the wrapper mvnw to the project, or put the jars in a"
+                    + " directory and use classPath: lib/*",
+                cause);
+    }
+}

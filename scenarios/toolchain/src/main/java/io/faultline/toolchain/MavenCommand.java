@@ -1,0 +1,90 @@
+package io.faultline.toolchain;
+
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The command line that starts Maven: the installed `mvn`, or else an `mvnw` wrapper found near
+/// the user's projects.
+///
+/// @param directory the working directory; older wrappers find their files only from their project
+record MavenCommand(List<String> words, Path directory) {
+
+    private static final String SUFFIX =
+            System.getProperty("os.name").startsWith("Windows") ? ".cmd" : "";
+
+    private static final String ERROR = "[ERROR]";
+
+    /// The installed `mvn`, or else the wrapper of one of the environment's directories, of the
+    /// working directory or of Faultline's own checkout.
+    static Optional<MavenCommand> find(BuildEnvironment environment) {
+        var directories =
+                Stream.of(
+                                environment.wrapperDirectories().stream(),
+                                Stream.of(Path.of("")),
+                                ownLocation().stream())
+                        .flatMap(it -> it)
+                        .map(it -> it.toAbsolutePath().normalize());
+        return environment
+                .command("mvn" + SUFFIX)
+                .map(it -> new MavenCommand(List.of("" + it), Path.of("").toAbsolutePath()))
+                .or(() -> directories.flatMap(MavenCommand::wrappers).findFirst());
+    }
+
+    /// Ignores a wrapper owned by another user, because anyone can put one in `/tmp`.
+    private static Stream<MavenCommand> wrappers(Path start) {
+        return ProjectBuild.upwardsFrom(start)
+                .map(directory -> directory.resolve("mvnw" + SUFFIX))
+                .filter(wrapper -> Files.isRegularFile(wrapper) && haveOneOwner(wrapper, start))
+                .map(it -> new MavenCommand(BuildEnvironment.script(it), it.getParent()));
+    }
+
+    private static boolean haveOneOwner(Path one, Path other) {
+        try {
+            return Files.getOwner(one).equals(Files.getOwner(other));
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    private static Optional<Path> ownLocation() {
+        try {
+            var source = MavenCommand.class.getProtectionDomain().getCodeSource();
+            return Optional.of(source.getLocation().toURI())
+                    .filter(uri -> "file".equals(uri.getScheme()))
+                    .map(Path::of);
+        } catch (URISyntaxException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// The first error in the output of a failed Maven. Other lines that end with a colon are
+    /// headings.
+    static Optional<String> firstError(List<String> output) {
+        var errors =
+                output.stream()
+                        .filter(line -> line.startsWith(ERROR) || line.startsWith("[FATAL]"))
+                        .map(line ->
+                                line.substring(ERROR.length()).replace("-> [Help 1]", "").strip())
+                        .map(line ->
+                                line.endsWith("could not be resolved:")
+                                        ? line.substring(0, line.length() - 1)
+                                        : line)
+                        .filter(line -> !line.isEmpty() && !line.endsWith(":"))
+                        .toList();
+        // In recent versions of Maven, a later line names the artifact.
+        var artifact =
+                errors.stream()
+                        .skip(1)
+                        .filter(line ->
+                                line.startsWith("Could not find artifact")
+                                        || line.startsWith("Could not transfer artifact"))
+                        .limit(1);
+        return Stream.concat(errors.stream().limit(1), artifact)
+                .reduce((first, cause) -> first + ": " + cause);
+    }
+}

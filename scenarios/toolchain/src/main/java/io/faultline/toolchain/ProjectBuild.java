@@ -1,0 +1,156 @@
+package io.faultline.toolchain;
+
+import io.faultline.toolchain.BuildLayout.Role;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The base class for building a user's project with Maven or Gradle. Runs the project's wrapper or
+/// the installed tool in a [ProjectCopy], and obtains each module's class path from the tool.
+abstract sealed class ProjectBuild permits MavenBuild, GradleBuild {
+
+    /// With these properties, Quarkus builds a directory of jars, and no container image.
+    static final String QUARKUS_LAYOUT = "-Dquarkus.package.jar.type=fast-jar";
+
+    static final String QUARKUS_NO_IMAGE = "-Dquarkus.container-image.build=false";
+
+    /// The result of a build.
+    ///
+    /// @param modules those in the project's directory and below it, with the main class that the
+    ///   build file declares, if any
+    /// @param reported what the tool read and wrote, with the paths of the original project
+    record Compiled(List<ProjectModule> modules, BuildLayout reported) {}
+
+    final Path directory;
+
+    /// The user's arguments for the tool.
+    final List<String> arguments;
+
+    final BuildEnvironment environment;
+    private final String name;
+    private final String command;
+
+    ProjectBuild(
+            Path directory,
+            List<String> arguments,
+            BuildEnvironment environment,
+            String name,
+            String command) {
+        this.directory = directory;
+        this.arguments = arguments;
+        this.environment = environment;
+        this.name = name;
+        this.command = command;
+    }
+
+    static boolean isProject(Path directory) {
+        return isMaven(directory) || GradleBuild.hasScript(directory);
+    }
+
+    private static boolean isMaven(Path directory) {
+        return Files.isRegularFile(directory.resolve(Pom.NAME));
+    }
+
+    /// @param directory the real path of a project
+    static ProjectBuild of(Path directory, List<String> arguments, BuildEnvironment environment) {
+        return isMaven(directory)
+                ? new MavenBuild(directory, arguments, environment)
+                : new GradleBuild(directory, arguments, environment);
+    }
+
+    String name() {
+        return name;
+    }
+
+    /// The top directory of the multi-module build that the project is part of.
+    abstract Path root();
+
+    /// The files that the build reads and writes.
+    ///
+    /// @param reported the layout that an earlier build reported; empty before the first build
+    final BuildLayout layout(BuildLayout reported) {
+        return declared(reported)
+                .with(Role.TOOL, Stream.of(environment.jdkRelease()))
+                .with(Role.INPUT, upwardsFrom(root()).map(at -> at.resolve("lombok.config")));
+    }
+
+    /// Adds what the build files and the tool's settings declare.
+    abstract BuildLayout declared(BuildLayout reported);
+
+    /// The tool to run if the project has no wrapper.
+    abstract Optional<List<String>> installed();
+
+    /// Runs the tool.
+    ///
+    /// @param copy where it runs
+    /// @param work an empty directory
+    /// @param log where the tool's output goes
+    /// @throws IllegalArgumentException if the build fails
+    abstract Compiled compile(ProjectCopy copy, Path work, Path log) throws IOException;
+
+    /// The first error in the output of a failed build.
+    abstract Optional<String> firstError(List<String> output);
+
+    /// Runs the project's wrapper, or the installed tool if there is no wrapper.
+    void run(ProjectCopy copy, Path in, List<String> tasks, Path log) throws IOException {
+        var line = new ArrayList<>(launcher(copy));
+        line.addAll(tasks);
+        line.addAll(arguments);
+        var process = start(environment.process(line, copy.of(in)).redirectOutput(log.toFile()));
+        process.getOutputStream().close();
+        int code = process.onExit().join().exitValue();
+        if (code != 0) {
+            var output =
+                    new String(Files.readAllBytes(log), StandardCharsets.UTF_8)
+                            .replace(copy.top().toString(), "")
+                            .lines()
+                            .map(String::strip)
+                            .filter(it -> !it.isEmpty())
+                            .toList();
+            var error = firstError(output).or(() -> output.reversed().stream().findFirst());
+            throw failure(error.orElse("exit code " + code), log);
+        }
+    }
+
+    IllegalArgumentException failure(String error, Path log) {
+        return new IllegalArgumentException(
+                "%s cannot build %s: %s; the full output is in %s"
+                        .formatted(name, directory, error.replace(root() + "/", ""), log));
+    }
+
+    private Process start(ProcessBuilder builder) {
+        try {
+            return builder.start();
+        } catch (IOException e) {
+            throw cannotStart(e);
+        }
+    }
+
+    private IllegalArgumentException cannotStart(IOException cause) {
+        return new IllegalArgumentException(
+                "%s cannot be started to build %s; put %s on the PATH, add the wrapper %sw to the project, or use classPath"
+                        .formatted(name, directory, command, command),
+                cause);
+    }
+
+    private List<String> launcher(ProjectCopy copy) {
+        return upwardsFrom(directory)
+                .takeWhile(at -> at.startsWith(root()))
+                .map(at -> copy.of(at.resolve(command + "w")))
+                .filter(Files::isRegularFile)
+                .findFirst()
+                .map(BuildEnvironment::script)
+                .or(this::installed)
+                .orElseThrow(() -> cannotStart(null));
+    }
+
+    static Stream<Path> upwardsFrom(Path directory) {
+        return Stream.iterate(directory, at -> at != null, Path::getParent);
+    }
+}

@@ -1,0 +1,97 @@
+package io.faultline.toolchain;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+/// Builds a user's [Project] with Maven or Gradle, and selects the module to run. The result is
+/// cached by the inputs of the build, so all seeds, workers and later commands share one build.
+public final class ProjectModules {
+    /// The latest build of each project that this JVM has checked. The keys have real paths.
+    private static final Map<Project, BuildSnapshot> CHECKED = new ConcurrentHashMap<>();
+
+    private final Project project;
+
+    public ProjectModules(Project project) {
+        this.project = project;
+    }
+
+    /// The module that was built last. The inputs are checked when a scenario is built, and not
+    /// again for each of its runs.
+    ///
+    /// @throws IllegalArgumentException if the build fails, or there is no such module
+    public ProjectModule module() {
+        var real = realDirectory();
+        var known = CHECKED.get(project.in(real));
+        return known != null && known.exists()
+                ? choose(real, known.modules())
+                : module(BuildEnvironment.current(), _ -> {});
+    }
+
+    /// The module to run: the project itself, or its only submodule with a main class. The project
+    /// is built if its inputs have changed.
+    ///
+    /// @param progress receives a message before the build tool starts
+    /// @throws IllegalArgumentException if the build fails, or there is no such module
+    public ProjectModule module(BuildEnvironment environment, Consumer<String> progress) {
+        return choose(realDirectory(), modules(environment, progress));
+    }
+
+    /// All modules in and below the directory. The project is built if its inputs have changed.
+    ///
+    /// @throws IllegalArgumentException if the build fails
+    List<ProjectModule> modules(BuildEnvironment given, Consumer<String> progress) {
+        var real = realDirectory();
+        var environment =
+                project.jdk()
+                        .map(version ->
+                                given.withJdk(new BuildJdks(given, progress).require(version)))
+                        .orElse(given);
+        boolean isForced =
+                BuildCache.isForced(environment) && !CHECKED.containsKey(project.in(real));
+        try {
+            var build = ProjectBuild.of(real, project.arguments().orElse(List.of()), environment);
+            var snapshot = new BuildCache(build, progress).current(isForced);
+            CHECKED.put(project.in(real), snapshot);
+            return snapshot.modules();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Path realDirectory() {
+        if (!Project.isIn(Path.of(project.directory()))) {
+            throw new IllegalArgumentException(
+                    "project must be a directory with a pom.xml, build.gradle or build.gradle.kts;"
+                            + " got "
+                            + project.directory());
+        }
+        try {
+            return Path.of(project.directory()).toRealPath();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static ProjectModule choose(Path root, List<ProjectModule> modules) {
+        var runnable = modules.stream().filter(it -> !it.mainClasses().isEmpty()).toList();
+        var candidates = runnable.isEmpty() ? modules : runnable;
+        if (candidates.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "the build of %s produced no classes; project must name a module with sources"
+                            .formatted(root));
+        }
+        var own = candidates.stream().filter(it -> it.directory().equals(root)).findFirst();
+        if (own.isEmpty() && candidates.size() > 1) {
+            var names = candidates.stream().map(it -> "" + root.relativize(it.directory()));
+            throw new IllegalArgumentException(
+                    "%s has several modules that could run; choose the directory of one: %s"
+                            .formatted(root, String.join(", ", names.toList())));
+        }
+        return own.orElse(candidates.getFirst());
+    }
+}

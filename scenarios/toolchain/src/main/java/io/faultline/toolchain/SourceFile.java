@@ -1,0 +1,238 @@
+package io.faultline.toolchain;
+
+import io.faultline.client.Entries;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.classfile.Attributes;
+import java.lang.classfile.ClassFile;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import javax.tools.Diagnostic;
+import javax.tools.DiagnosticCollector;
+import javax.tools.JavaFileObject;
+import javax.tools.ToolProvider;
+
+/// Compiles a program that a scenario gives as a Java source file, as `java Client.java` would. The
+/// file may use neighbouring source files and Faultline's [clients][io.faultline.client]. The
+/// compiled classes are cached.
+///
+/// @param file the source file, which must declare a class of the same name
+/// @param dependencies further jars and directories
+public record SourceFile(Path file, List<Path> dependencies) {
+
+    public static final String SUFFIX = ".java";
+
+    /// Matches a package declaration.
+    private static final Pattern PACKAGE =
+            Pattern.compile("^\\s*package\\s+([\\w.]+)\\s*;", Pattern.MULTILINE);
+
+    private static final String CLASS = ".class";
+    private static final String CLASSES = "classes";
+    public static final String CLIENTS = "io/faultline/client";
+
+    /// The result of [#clients], which is checked for damage once in each JVM.
+    private static Path clients;
+
+    /// The result of compilation.
+    ///
+    /// @param main the fully qualified name of the main class
+    /// @param classes the directory of the compiled classes
+    /// @param clients the directory of Faultline's client classes
+    public record Compiled(String main, Path classes, Path clients) {}
+
+    /// Compiles the file, unless the result is cached.
+    ///
+    /// @throws IllegalArgumentException if compilation fails
+    public Compiled compile() {
+        try {
+            var root = root();
+            var sources = sources(root);
+            var places = Stream.concat(Stream.of(clients()), dependencies.stream()).toList();
+            var key = new StringBuilder(file + "\n" + places + "\n" + Runtime.version());
+            for (var source : sources) {
+                key.append('\n').append(source).append('\n').append(Files.readString(source));
+            }
+            for (var needed : classes(places)) {
+                key.append('\n').append(Files.getLastModifiedTime(needed));
+            }
+            var classes =
+                    CacheEntry.of("compiled", key.toString())
+                            .get(to ->
+                                    compile(
+                                            root,
+                                            places,
+                                            Files.createDirectory(to.resolve(CLASSES))))
+                            .resolve(CLASSES);
+            return new Compiled(main(classes), classes, clients());
+        } catch (IOException e) {
+            throw new IllegalArgumentException("'" + file + "' cannot be read: " + e.getMessage());
+        }
+    }
+
+    /// The source files that the compiler used.
+    public List<Path> used() {
+        var classes = compile().classes();
+        try {
+            var names = new HashSet<String>(); // looked up, never iterated
+            for (var compiled : Directories.files(classes)) {
+                ClassFile.of()
+                        .parse(compiled)
+                        .findAttribute(Attributes.sourceFile())
+                        .ifPresent(source -> names.add(source.sourceFile().stringValue()));
+            }
+            return sources(root()).stream()
+                    .filter(source -> names.contains(source.getFileName().toString()))
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// The source root, derived from the file's package declaration.
+    private Path root() throws IOException {
+        if (!Files.isRegularFile(file)) {
+            throw new IllegalArgumentException("there is no file '" + file + "'");
+        }
+        var folder = file.toAbsolutePath().getParent();
+        var said = PACKAGE.matcher(Files.readString(file));
+        var below = said.find() ? said.group(1).split("\\.") : new String[0];
+        var root = folder;
+        for (int i = below.length; --i >= 0; root = root.getParent()) {
+            if (!root.endsWith(below[i])) {
+                return folder;
+            }
+        }
+        return root;
+    }
+
+    private List<Path> sources(Path root) throws IOException {
+        try (var beside = Files.list(file.getParent())) {
+            var files = root.equals(file.getParent()) ? beside.toList() : Directories.files(root);
+            return files.stream().filter(it -> it.toString().endsWith(SUFFIX)).sorted().toList();
+        }
+    }
+
+    /// The jars and class files of the dependencies; rebuilding one invalidates the cached classes.
+    private static List<Path> classes(List<Path> places) {
+        return places.stream()
+                .flatMap(it ->
+                        Files.isDirectory(it) ? Directories.files(it).stream() : Stream.of(it))
+                .toList();
+    }
+
+    private void compile(Path root, List<Path> places, Path to) {
+        var compiler = ToolProvider.getSystemJavaCompiler();
+        if (compiler == null) {
+            throw new IllegalArgumentException(
+                    "this Java runtime has no compiler for '%s'; use a JDK".formatted(file));
+        }
+        var said = new DiagnosticCollector<JavaFileObject>();
+        try (var files = compiler.getStandardFileManager(said, null, StandardCharsets.UTF_8)) {
+            var options =
+                    List.of(
+                            "-d",
+                            to.toString(),
+                            "-cp",
+                            ProjectModule.joined(places),
+                            "-sourcepath",
+                            root.toString(),
+                            "-proc:none",
+                            "-g",
+                            "-parameters");
+            var sources = files.getJavaFileObjects(file);
+            if (!compiler.getTask(null, files, said, options, null, sources).call()) {
+                throw new IllegalArgumentException(
+                        said.getDiagnostics().stream()
+                                .filter(it -> it.getKind() == Diagnostic.Kind.ERROR)
+                                .findFirst()
+                                .map(SourceFile::sentence)
+                                .orElse("'" + file + "' cannot be compiled"));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static String sentence(Diagnostic<? extends JavaFileObject> mistake) {
+        var message = mistake.getMessage(Locale.ENGLISH).lines().map(String::strip).toList();
+        return mistake.getSource() == null
+                ? String.join("; ", message)
+                : "%s:%s:%s: %s"
+                        .formatted(
+                                Path.of(mistake.getSource().getName()).getFileName(),
+                                mistake.getLineNumber(),
+                                mistake.getColumnNumber(),
+                                String.join("; ", message));
+    }
+
+    /// The fully qualified name of the class that is named after the file.
+    private String main(Path classes) throws IOException {
+        var name = file.getFileName().toString().replace(SUFFIX, CLASS);
+        try (var all = Files.walk(classes)) {
+            return all.filter(it -> it.endsWith(name))
+                    .findFirst()
+                    .map(it -> classes.relativize(it).toString())
+                    .map(it -> it.substring(0, it.length() - CLASS.length()))
+                    .map(it -> it.replace(File.separatorChar, '.'))
+                    .orElseThrow(() ->
+                            new IllegalArgumentException(
+                                    "'%s' must declare a class with the same name as the file"
+                                            .formatted(file)));
+        }
+    }
+
+    /// A directory with only Faultline's client classes, so that programs see neither the rest of
+    /// Faultline nor its libraries.
+    public static synchronized Path clients() throws IOException {
+        if (clients == null || !Files.isDirectory(clients)) {
+            clients = extractClients();
+        }
+        return clients;
+    }
+
+    private static Path extractClients() throws IOException {
+        try {
+            var place = Entries.class.getResource("Entries.class").toURI();
+            if (!place.getScheme().equals("jar")) {
+                return kept(Path.of(place).getParent());
+            }
+            // Opened by path: a jar that is opened by URI can be open only once in a JVM.
+            var jar = Entries.class.getProtectionDomain().getCodeSource().getLocation().toURI();
+            try (var files = FileSystems.newFileSystem(Path.of(jar))) {
+                return kept(files.getPath(CLIENTS));
+            }
+        } catch (URISyntaxException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static Path kept(Path classes) throws IOException {
+        try (var list = Files.list(classes)) {
+            var files = list.sorted(Comparator.comparing(Path::toString)).toList();
+            var key = new StringBuilder();
+            for (var each : files) {
+                key.append(each.getFileName())
+                        .append(new String(Files.readAllBytes(each), StandardCharsets.ISO_8859_1));
+            }
+            return CacheEntry.of("clients", key.toString())
+                    .get(to -> {
+                        var folder = Files.createDirectories(to.resolve(CLIENTS));
+                        for (var each : files) {
+                            Files.copy(each, folder.resolve(each.getFileName().toString()));
+                        }
+                    });
+        }
+    }
+}

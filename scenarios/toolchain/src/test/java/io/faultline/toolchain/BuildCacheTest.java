@@ -1,0 +1,129 @@
+package io.faultline.toolchain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/// A cached build is a clean build of the current inputs. A script stands in for Maven: like Maven,
+/// it copies resources to the output directory, and removes nothing from there.
+class BuildCacheTest {
+
+    private static final String WRAPPER =
+            """
+            output=%s
+            for word; do case $word in -Dmdep.outputFile=*) report=${word#*=} ;; esac; done
+            report=$(echo "$report" | sed "s#.{project.basedir}#$PWD#; s#.{project.build.directory}#$output#
+                s#.{project.build.outputDirectory}#$output/classes#; s#.{settings.localRepository}#/none#")
+            mkdir -p "${report%%/*}" "$output/classes"
+            echo "$SHOP_JAR" >"$report"
+            cp -R src/main/resources/. "$output/classes"
+            %s
+            """;
+
+    private static final String RESOURCE = "src/main/resources/mode";
+
+    private ProjectFiles project;
+
+    @BeforeEach
+    void create(@TempDir Path temporary) throws IOException {
+        project = new ProjectFiles(temporary);
+        project.write("pom.xml", ProjectFiles.pom(""));
+        project.write(RESOURCE, "safe");
+        afterCopying("");
+    }
+
+    private void afterCopying(String command) throws IOException {
+        project.write("mvnw", WRAPPER.formatted("$PWD/target", command));
+    }
+
+    private void buildsOverALeftover(String output) throws IOException {
+        project.write("mvnw", WRAPPER.formatted("$(realpath -ms %s)".formatted(output), ""));
+        project.write(output + "/classes/leftover", "mine");
+        assertThat(project.resource("leftover")).isNull();
+        assertThat(project.resource("mode")).isEqualTo("safe");
+        assertThat(project.path(output + "/classes/leftover")).hasContent("mine");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"target", "out/maven"})
+    void leftoversAreNeitherCachedNorTouched(String output) throws IOException {
+        project.write(
+                "pom.xml",
+                ProjectFiles.pom("<build><directory>" + output + "</directory></build>"));
+        buildsOverALeftover(output);
+        assertThat(project.builds).hasSize(1);
+        assertThat(Directories.files(project.path(output))).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"../built", "/absolute"})
+    void anOutputThatOnlyTheToolKnowsCausesASecondBuild(String name) throws IOException {
+        buildsOverALeftover(name.startsWith("/") ? project.path(".." + name).toString() : name);
+        assertThat(project.builds).hasSize(2);
+    }
+
+    @Test
+    void aRenamedResourceHasOnlyItsNewName() throws IOException {
+        project.module();
+        project.delete(RESOURCE);
+        project.write(RESOURCE + "2", "safe");
+        assertThat(project.resource("mode")).isNull();
+        assertThat(project.resource("mode2")).isEqualTo("safe");
+        assertThat(project.builds).hasSize(2);
+    }
+
+    @Test
+    void aBuildThatWritesAmongItsSourcesChangesNothingAndRunsOnce() throws IOException {
+        afterCopying("echo $$ >src/main/resources/stamp");
+        project.module();
+        project.module();
+        assertThat(project.builds).hasSize(1);
+        assertThat(project.path("src/main/resources/stamp")).doesNotExist();
+    }
+
+    @Test
+    void anEditDuringTheBuildCausesAnotherOne() throws IOException {
+        afterCopying("printf faster >" + project.path(RESOURCE));
+        assertThat(project.resource("mode")).isEqualTo("faster");
+        assertThat(project.builds).hasSize(2);
+    }
+
+    @Test
+    void aReinstalledDependencyCausesABuild() throws IOException {
+        project.variables.put("SHOP_JAR", project.path("../lib.jar").toString());
+        project.write("../lib.jar", "1");
+        project.module();
+        project.module();
+        project.write("../lib.jar", "22");
+        project.module();
+        assertThat(project.builds).hasSize(2);
+    }
+
+    @Test
+    void aBuildCanBeForced() throws IOException {
+        var cache =
+                new BuildCache(
+                        ProjectBuild.of(project.directory, List.of(), project.environment()),
+                        _ -> {});
+        cache.current(false);
+        project.variables.put("FAULTLINE_REBUILD", "true");
+        project.module();
+        assertThat(project.builds).hasSize(1);
+        project.module();
+        assertThat(project.builds).as("once per command").hasSize(1);
+
+        project.variables.put("FAULTLINE_REBUILD", "always");
+        assertThatIllegalArgumentException()
+                .isThrownBy(project::module)
+                .withMessage("FAULTLINE_REBUILD must be true or false; got 'always'");
+    }
+}

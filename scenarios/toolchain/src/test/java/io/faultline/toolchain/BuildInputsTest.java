@@ -1,0 +1,186 @@
+package io.faultline.toolchain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/// Whatever a build may read changes the digest of its inputs, and nothing else does.
+class BuildInputsTest {
+
+    private static final String POM =
+            """
+            <parent><groupId>example</groupId><artifactId>parent</artifactId><version>1</version>
+              <relativePath>../parent</relativePath></parent>
+            <properties><shared>${project.basedir}/../common</shared></properties>
+            <build>
+              <filters><filter>.config/${stage}.properties</filter><filter>values.txt</filter></filters>
+              <resources>
+                <resource><directory>${shared}/resources</directory></resource>
+                <resource><directory>${extra}</directory></resource>
+                <resource><directory>..</directory><includes><include>NOTICE</include></includes></resource>
+              </resources>
+            </build>
+            <profiles>
+              <profile><activation><property><name>env.SHOP_STAGE</name></property></activation>
+                <properties><stage>live</stage></properties></profile>
+              <profile><activation><file><exists>../switch</exists></file></activation></profile>
+            </profiles>
+            """;
+
+    private ProjectFiles project;
+
+    @BeforeEach
+    void create(@TempDir Path temporary) throws IOException {
+        project = new ProjectFiles(temporary);
+        project.variables.put("HOME", project.path("../../home").toString());
+        project.variables.remove("GRADLE_USER_HOME");
+    }
+
+    private void maven() throws IOException {
+        project.write("pom.xml", ProjectFiles.pom(POM));
+        project.write(
+                "../parent/pom.xml",
+                "<project><artifactId>parent</artifactId>"
+                        + "<properties><extra>../extra</extra></properties></project>");
+    }
+
+    private void gradle() throws IOException {
+        project.write("settings.gradle", "include 'app'");
+        project.write("app/build.gradle", "apply from: \"$rootDir/../common.gradle\"");
+        project.write("../common.gradle", "file('../version.txt'); System.getenv('SHOP_STAGE')");
+    }
+
+    /// Each file is created, changed and deleted.
+    private void watches(String... files) throws IOException {
+        var initial = project.digest();
+        for (var file : files) {
+            project.write(file, "1");
+            var created = project.digest();
+            project.write(file, "22");
+            assertThat(List.of(initial, created, project.digest()))
+                    .as(file)
+                    .doesNotHaveDuplicates();
+            project.delete(file);
+            initial = project.digest();
+            assertThat(initial).as(file).isNotEqualTo(created);
+        }
+    }
+
+    private void ignores(String... files) throws IOException {
+        var initial = project.digest();
+        for (var file : files) {
+            project.write(file, "apiVersion: faultline/v2\nname: shop\n");
+            assertThat(project.digest()).as(file).isEqualTo(initial);
+        }
+    }
+
+    private boolean watchesVariable(String name) {
+        var initial = project.digest();
+        project.variables.put(name, project.path("../other").toString());
+        return !project.digest().equals(initial);
+    }
+
+    @Test
+    void everyFileOfAProjectCounts() throws IOException {
+        maven();
+        watches(
+                "src/main/resources/out/notes.log",
+                "api/orders.yaml",
+                "queries/explain.json",
+                "build/values.properties",
+                "docs/intro.md",
+                ".mvn/maven.config");
+    }
+
+    @Test
+    void aFileThatAPomNamesCountsAnywhere() throws IOException {
+        maven();
+        watches(
+                "values.txt",
+                ".config/live.properties",
+                "../common/resources/a.sql",
+                "../extra/b.sql",
+                "../NOTICE",
+                "../switch");
+        var initial = project.digest();
+        project.write("../parent/pom.xml", "<project/>");
+        assertThat(project.digest()).isNotEqualTo(initial);
+    }
+
+    @Test
+    void mavensSettingsCount() throws IOException {
+        maven();
+        project.variables.put("MAVEN_ARGS", "-s ../team.xml -Dextra=../given");
+        watches(
+                "../../home/.m2/settings.xml",
+                "../team.xml",
+                "../given/c.sql",
+                "../.mvn/jvm.config");
+    }
+
+    @Test
+    void resultsScenariosTestsAndOutputsDoNotCount() throws IOException {
+        maven();
+        project.write("src/main/java/A.java", "");
+        ignores(
+                "faultline.yaml",
+                "src/main/resources/crash.yml",
+                "out/index.html",
+                "results/1/scenario.resolved.yaml",
+                "results/1/result.json",
+                "target/classes/A.class",
+                "src/test/java/ATest.java",
+                "logs/app.log",
+                "summary.txt",
+                "README.md",
+                ".git/index",
+                "../unrelated/A.java");
+    }
+
+    @Test
+    void aVariableCountsIfTheToolOrAFileReadsIt() throws IOException {
+        maven();
+        project.write("src/main/resources/app.properties", "region=${env.SHOP_REGION}");
+        assertThat(List.of("SHOP_STAGE", "SHOP_REGION", "MAVEN_ARGS", "MAVEN_OPTS"))
+                .allMatch(this::watchesVariable);
+        assertThat(List.of("SHOP_JOB_ID", "OLDPWD")).noneMatch(this::watchesVariable);
+    }
+
+    @Test
+    void theJdkCounts() throws IOException {
+        maven();
+        project.variables.put("JAVA_HOME", project.path("../jdk").toString());
+        watches("../jdk/release");
+    }
+
+    @Test
+    void gradlesScriptsSettingsAndWhatTheyNameCount() throws IOException {
+        gradle();
+        watches(
+                "gradle.properties",
+                "gradle/libs.versions.toml",
+                "app/schemas/order.avsc",
+                "../version.txt",
+                "../../home/.gradle/gradle.properties",
+                "../../home/.gradle/init.d/team.gradle");
+        assertThat(List.of("SHOP_STAGE", "ORG_GRADLE_PROJECT_stage"))
+                .allMatch(this::watchesVariable);
+        ignores("build/a", "app/build/b", ".gradle/c", "../../home/.gradle/caches/d");
+    }
+
+    @Test
+    void aSymbolicLinkIsFollowedUnlessItLeadsBack() throws IOException {
+        maven();
+        Files.createSymbolicLink(project.path("self"), project.directory);
+        Files.createSymbolicLink(
+                project.path("api"), Files.createDirectory(project.path("../api")));
+        watches("../api/orders.yaml");
+    }
+}

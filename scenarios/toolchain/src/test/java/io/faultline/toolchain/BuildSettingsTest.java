@@ -1,0 +1,106 @@
+package io.faultline.toolchain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The arguments and the JDK of a build.
+class BuildSettingsTest {
+
+    @TempDir private Path temporary;
+
+    private Path jdk(String name, String version) throws IOException {
+        var home = temporary.resolve(name);
+        var compiler =
+                Files.createFile(Files.createDirectories(home.resolve("bin")).resolve("javac"));
+        assertThat(compiler.toFile().setExecutable(true)).isTrue();
+        Files.writeString(home.resolve("release"), "JAVA_VERSION=\"%s\"".formatted(version));
+        return home;
+    }
+
+    /// A project whose wrapper fails with its JDK and its last argument as the error.
+    private ProjectFiles echoing() throws IOException {
+        var project = new ProjectFiles(temporary);
+        project.write("pom.xml", ProjectFiles.pom(""));
+        project.write("mvnw", "for last; do :; done; echo \"[ERROR] $JAVA_HOME $last\"; exit 1");
+        return project;
+    }
+
+    @Test
+    void theBuildGetsItsArgumentsAndTheJdkOfItsVersion() throws IOException {
+        var files = echoing();
+        jdk(".sdkman/candidates/java/12", "12.0.2");
+        var wanted = jdk(".sdkman/candidates/java/13", "13.0.1");
+        files.variables.put("HOME", "" + temporary);
+        var project =
+                new Project("" + files.directory, Optional.of(List.of("-Pprod")), Optional.of(13));
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> new ProjectModules(project).module(files.environment(), _ -> {}))
+                .withMessageContaining(wanted + " -Pprod;");
+    }
+
+    @Test
+    void aMissingJdkIsNamedWithItsRemedy() {
+        var jdks = new BuildJdks(new BuildEnvironment(Map.of()), _ -> {});
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> jdks.require(99))
+                .withMessageContainingAll("JDK 99", "JAVA_HOME_99");
+    }
+
+    @Test
+    void aVariableNamesAJdkInAnyPlace() throws IOException {
+        var home = jdk("old", "1.8.0_452");
+
+        assertThat(
+                        new BuildJdks(
+                                        new BuildEnvironment(Map.of("JAVA_HOME_8", "" + home)),
+                                        _ -> {})
+                                .installed(8))
+                .contains(home);
+    }
+
+    @Test
+    void initSelectsTheProfileWithTheDriverAndSkipsTheFrontEnd() throws IOException {
+        var files = echoing();
+        files.write("mvnw", "echo \"[ERROR] $*\"; exit 1");
+        files.write(
+                "pom.xml",
+                ProjectFiles.pom(
+                        """
+                        <profiles><profile><id>prod</id>
+                          <dependencies><dependency><artifactId>postgresql</artifactId></dependency></dependencies>
+                          <build><plugins><plugin><artifactId>frontend-maven-plugin</artifactId></plugin></plugins></build>
+                        </profile></profiles>
+                        """));
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> FirstBuild.of(files.directory, _ -> {}))
+                .withMessageContaining("-Pprod -Dskip.installnodenpm -Dskip.npm");
+    }
+
+    @Test
+    void theErrorOfAnUnresolvedPluginIsPreferredToItsConsequence() {
+        assertThat(
+                        MavenCommand.firstError(
+                                List.of(
+                                        "[ERROR] [ERROR] Some problems were encountered while"
+                                                + " processing the POMs:",
+                                        "[ERROR] Unresolveable build extension: Plugin a:b:1 or one"
+                                                + " of its dependencies could not be resolved:",
+                                        "[ERROR] Unknown packaging: b")))
+                .get()
+                .asString()
+                .startsWith("Unresolveable build extension");
+    }
+}

@@ -1,0 +1,62 @@
+package io.faultline.toolchain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+
+class CacheEntryTest {
+
+    @TempDir private Path cache;
+
+    private final AtomicInteger builds = new AtomicInteger();
+
+    private Path jar() {
+        try {
+            return new CacheEntry(cache.resolve("entry"))
+                    .get(to -> {
+                        builds.incrementAndGet();
+                        Files.writeString(to.resolve("classes.jar"), "intact");
+                    })
+                    .resolve("classes.jar");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Test
+    void anEntryIsBuiltOnceHoweverManyThreadsAskForIt() {
+        assertThat(IntStream.range(0, 16).parallel().mapToObj(_ -> jar()))
+                .allSatisfy(jar -> assertThat(jar).hasContent("intact"));
+        assertThat(builds).hasValue(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "int", "intacT"})
+    void aDamagedFileIsRebuilt(String left) throws IOException {
+        Files.writeString(jar(), left);
+        assertThat(jar()).hasContent("intact");
+    }
+
+    @Test
+    void aDeletedFileIsRebuilt() throws IOException {
+        Files.delete(jar());
+        assertThat(jar()).hasContent("intact");
+    }
+
+    @Test
+    void aBuildThatWasInterruptedIsRepeated() throws IOException {
+        Files.writeString(
+                Files.createDirectory(cache.resolve("entry")).resolve("classes.jar"), "in");
+        assertThat(jar()).hasContent("intact");
+    }
+}

@@ -1,0 +1,60 @@
+package io.faultline.toolchain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
+
+class UserCacheTest {
+
+    @TempDir private Path folder;
+
+    /// Not even root can create a directory below a file.
+    private String unwritable;
+
+    @BeforeEach
+    void block() throws IOException {
+        unwritable = Files.createFile(folder.resolve("file")).toString();
+    }
+
+    private Path fallback() {
+        return UserCache.choose(
+                Map.of("HOME", unwritable, "XDG_CACHE_HOME", "relative"), "?", folder);
+    }
+
+    @Test
+    void theHomeVariableIsUsedWhenTheHomeOfTheAccountCannotBeWritten() {
+        assertThat(UserCache.choose(Map.of("HOME", folder.toString()), unwritable, folder))
+                .isEqualTo(folder.resolve(".cache/faultline"))
+                .isDirectory();
+    }
+
+    @Test
+    void withoutAHomeTheCacheIsTheSamePrivateDirectoryEachTime() throws IOException {
+        assertThat(fallback()).hasParent(folder).isEqualTo(fallback());
+        assertThat(Files.getPosixFilePermissions(fallback()))
+                .isEqualTo(PosixFilePermissions.fromString("rwx------"));
+    }
+
+    @Test
+    void aFallbackThatOthersCanWriteIsNotUsed() throws IOException {
+        var shared =
+                Files.setPosixFilePermissions(
+                        fallback(), PosixFilePermissions.fromString("rwxrwxrwx"));
+        assertThat(fallback()).isDirectory().isNotEqualTo(shared);
+    }
+
+    @Test
+    void aFallbackThatIsASymbolicLinkIsNotUsed() throws IOException {
+        var name = fallback();
+        Files.createSymbolicLink(name, Files.move(name, folder.resolve("elsewhere")));
+        assertThat(fallback()).isDirectory().isNotEqualTo(name);
+    }
+}
