@@ -83,9 +83,10 @@ public final class TuningReport {
         return proof.map(HoldoutValidation::verdict).orElse(Verdict.TODAY);
     }
 
-    /// Why the runs of programs allow no choice, if they measured too little.
+    /// Why the runs allow no choice, if they measured too little. For a model, that is so only if
+    /// some settings met the goals.
     private Optional<String> unmeasured() {
-        if (!plan.ofPrograms()) {
+        if (!plan.ofPrograms() && choice.reached().isEmpty()) {
             return Optional.empty();
         }
         if (byValue().isEmpty()) {

@@ -49,7 +49,7 @@ class EveryCommandTest {
             0 0 0 0    | explain FILE --rolls 2 --jobs 1 --out DIR/explain   | NAME, seed 1
             0 0 0 0    | shrink FILE --jobs 1 --out DIR/shrink               | NAME, seed 1
             0 0 0 0    | sweep FILE VARY --repeat 1 --out DIR/sweep          | one seed per cell
-            0 0 0 0    | tune FILE VARY GOAL --repeat 2 --confirm 2 --out DIR/tune | TODAY
+            0 0 0 0    | tune FILE VARY GOAL COST --repeat 2 --confirm 2 --out DIR/tune | TODAY
             0 0 0 0    | calibrate FILE --measured DIR/ms.csv --metric METRIC --runs 2 --jobs 1 | not significant
             0 64 64 64 | estimate FILE --event 1-down --runs 4 --repeat 2 --out DIR/estimate | 1-down in 100 %
             """;
@@ -80,6 +80,19 @@ class EveryCommandTest {
         return SUBJECTS.stream().flatMap(subject -> rows().map(row -> test(subject, row)));
     }
 
+    /// The default costs count the mistakes of a failure detector, which adapters do not have.
+    @Test
+    void tuningByACostWithoutSamplesIsInconclusive() throws IOException {
+        var result =
+                run(
+                        arguments(
+                                "adapter",
+                                "tune FILE VARY GOAL --repeat 2 --confirm 2 --out DIR/tune"));
+
+        assertThat(result.code()).isEqualTo(2);
+        assertThat(result.out()).startsWith("UNSURE").contains("no run has samples of");
+    }
+
     private DynamicTest test(String subject, Row row) {
         return DynamicTest.dynamicTest(subject + ": " + row.command(), () -> check(subject, row));
     }
@@ -108,6 +121,7 @@ class EveryCommandTest {
         return Stream.of(expanded.split(" "))
                 .map(word ->
                         word.replace("GOAL", "--goal=METRIC p99<1s")
+                                .replace("COST", "--minimise=METRIC p99")
                                 .replace("METRIC", metric)
                                 .replace("FILE", SCENARIOS.resolve(subject + ".yaml").toString())
                                 .replace("DIR", results.toString()))
