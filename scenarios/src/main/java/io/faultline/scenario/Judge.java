@@ -124,18 +124,15 @@ public record Judge(Scenario scenario) {
         return new Frame(
                 scenario.phases().parts(),
                 scenario.topology()::location,
-                scenario.programs().isPresent() && scenario.topology().partitions() == 0,
+                scenario.system().isBlackBox(),
                 Optional.empty());
     }
 
     /// The backing services, and the hosts to which declared clients connect.
     public static Servers servers(Scenario scenario) {
         var named = new HashSet<String>();
-        scenario.programs()
-                .ifPresent(programs ->
-                        programs.hosts().stream()
-                                .filter(host -> programs.service(host).isPresent())
-                                .forEach(named::add));
+        var system = scenario.system();
+        system.hosts().stream().filter(it -> system.service(it).isPresent()).forEach(named::add);
         scenario.clients().stream()
                 .flatMap(clients -> clients.clients().values().stream())
                 .flatMap(client -> client.hosts().stream())
@@ -183,7 +180,7 @@ public record Judge(Scenario scenario) {
 
     /// What the faults cost the users, if the system is a model with shards.
     Optional<Impact> impact(History history) {
-        return scenario.programs().isPresent()
+        return scenario.system().isBlackBox()
                 ? Optional.empty()
                 : history.impact().impact(new FaultTargets(scenario));
     }

@@ -74,11 +74,9 @@ public record ParsedScenario(
     /// @throws ScenarioException if something cannot be built or started
     public ParsedScenario build(Consumer<String> progress) {
         var built =
-                scenario.programs()
-                        .map(it ->
-                                new BuildStage(it, places, folder)
-                                        .build(it, scenario.clients(), progress));
-        return RecordCopier.in(this, "scenario", scenario.with(built));
+                scenario.withPrograms(it ->
+                        new BuildStage(it, places, folder).build(it, scenario.clients(), progress));
+        return RecordCopier.in(this, "scenario", built);
     }
 
     /// The same file with some settings changed, and built.

@@ -29,7 +29,9 @@ public record ProgramInput(String role, Path place) {
     public static Stream<ProgramInput> of(Scenario scenario) {
         return Stream.concat(
                 classes(OwnCode.places().stream().map(Path::of).toList()),
-                scenario.programs().stream().flatMap(ProgramInput::ofPrograms));
+                scenario.system() instanceof Programs programs
+                        ? ofPrograms(programs)
+                        : Stream.empty());
     }
 
     private static Stream<ProgramInput> ofPrograms(Programs programs) {

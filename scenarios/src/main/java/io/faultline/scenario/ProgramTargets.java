@@ -27,6 +27,8 @@ import io.faultline.model.fault.Selector;
 import io.faultline.model.fault.Swizzle;
 import io.faultline.model.fault.ThreadStarvation;
 import io.faultline.model.fault.ZoneSplit;
+import io.faultline.scenario.SystemUnderTest.Adapters;
+import io.faultline.scenario.SystemUnderTest.Model;
 
 import java.util.Collection;
 import java.util.Collections;
@@ -77,12 +79,13 @@ final class ProgramTargets {
         this.targets = swarm.nodes().isEmpty() ? hosts : swarm.nodes();
     }
 
-    /// The restrictions for a scenario with a swarm; empty if it models shards or has no programs.
+    /// The restrictions for a scenario with a swarm; empty unless it tests programs.
     static Optional<ProgramTargets> of(Scenario scenario) {
-        return scenario.programs()
-                .filter(_ -> scenario.topology().partitions() == 0)
-                .flatMap(it ->
-                        scenario.swarm().map(swarm -> new ProgramTargets(scenario, it, swarm)));
+        return switch (scenario.system()) {
+            case Model _, Adapters _ -> Optional.empty();
+            case Programs programs ->
+                    scenario.swarm().map(swarm -> new ProgramTargets(scenario, programs, swarm));
+        };
     }
 
     private boolean startsInTime(NodeId host) {

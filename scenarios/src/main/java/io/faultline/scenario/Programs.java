@@ -75,7 +75,7 @@ public record Programs(
                 Optional<Boolean> varyLoad,
         @RemainingKeys @Setting("a program; the key is its hostname")
                 Map<String, ProgramSettings> programs)
-        implements NodeGroups {
+        implements SystemUnderTest, NodeGroups {
 
     public Programs {
         programs = Collections.unmodifiableMap(new LinkedHashMap<>(programs));
@@ -118,7 +118,7 @@ public record Programs(
         });
     }
 
-    /// The names of all hosts.
+    @Override
     public List<String> hosts() {
         return programs.keySet().stream().flatMap(name -> hosts(name).stream()).toList();
     }
@@ -143,12 +143,12 @@ public record Programs(
         return whole(programOn(name).orElse(name), programs);
     }
 
-    /// The load that a seed generates; empty without `varyLoad`.
+    @Override
     public Optional<LoadProfile> load(Phases phases, long seed) {
         return varyLoad.filter(isOn -> isOn).map(_ -> LoadProfile.of(seed, phases.chaos()));
     }
 
-    /// Whether a host runs a program that is started again after it exits.
+    @Override
     public boolean restarts(String host) {
         return programOn(host)
                 .map(this::whole)
@@ -201,7 +201,7 @@ public record Programs(
         return whole(name).starts();
     }
 
-    /// The backing service that a program or host runs, if it runs one.
+    @Override
     public Optional<ServiceKind> service(String name) {
         return whole(name).service();
     }
@@ -216,7 +216,7 @@ public record Programs(
         return new SharedClassPath(classPath, libraries);
     }
 
-    /// Where the code of each program comes from.
+    @Override
     public List<ProgramCode> code() {
         return programs.keySet().stream().map(this::code).toList();
     }

@@ -162,8 +162,8 @@ public record Run(Result result, SimulationOutput remains) {
 
     /// A caller may pass a scenario that was parsed but not built.
     private static Scenario planned(Scenario written, Options options) {
-        var complete = written.with(written.programs().map(Programs::withMainClasses));
-        return options.alteration().applyTo(complete.drawn());
+        return options.alteration()
+                .applyTo(written.withPrograms(Programs::withMainClasses).drawn());
     }
 
     /// Judges what a simulation has left behind, which is read once for all that is said of it, as

@@ -12,6 +12,7 @@ import io.faultline.model.fault.Roles;
 import io.faultline.model.observation.Observed;
 import io.faultline.model.observation.SocketObserved.BytesReceived;
 import io.faultline.model.observation.SystemCallObserved;
+import io.faultline.model.program.Program;
 import io.faultline.model.workload.Workload;
 import io.faultline.scenario.client.Clients;
 import io.faultline.scenario.format.Literal;
@@ -23,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// A scenario file as data: a system, what goes wrong with it, and what is expected of it then.
@@ -103,8 +105,19 @@ public record Scenario(
         return RecordCopier.in(this, "params", Map.of());
     }
 
-    Scenario with(Optional<Programs> other) {
-        return other.equals(programs) ? this : RecordCopier.in(this, "programs", other);
+    /// What the scenario tests.
+    public SystemUnderTest system() {
+        if (programs.isPresent()) {
+            return programs.get();
+        }
+        return protocol.actors().values().stream().anyMatch(Program.class::isInstance)
+                ? new SystemUnderTest.Adapters()
+                : new SystemUnderTest.Model();
+    }
+
+    /// The same scenario with a change to its programs, if it has any.
+    public Scenario withPrograms(UnaryOperator<Programs> change) {
+        return programs.isEmpty() ? this : RecordCopier.in(this, "programs", programs.map(change));
     }
 
     /// What runs: the same scenario with the faults that its seed draws, if it has them drawn.

@@ -126,9 +126,10 @@ public final class ScenarioParser {
         var version = version(filled);
         var binder = new Binder(problems, inputs, version);
         var preset = Presets.fill(filled, inputs);
-        boolean hasPrograms = version.isNewest();
         var system =
-                hasPrograms ? ClientDefaults.fill(new ProgramPaths(inputs).fill(preset)) : preset;
+                version.isNewest()
+                        ? ClientDefaults.fill(new ProgramPaths(inputs).fill(preset))
+                        : preset;
         var whole = withRoundTrips(system, inputs, problems);
         var scenario = binder.bind(Scenario.class, ofToday(whole, version), "scenario");
         new ScenarioChecks(binder.bindings(), vocabulary, problems).check();

@@ -159,6 +159,17 @@ class ArrowsTest {
                 .check(CLASSES);
     }
 
+    /// An absent `programs` section does not tell a model from adapters.
+    @Test
+    void onlyTheScenarioDecidesWhatItTests() {
+        noClasses()
+                .that()
+                .doNotBelongToAnyOf(Scenario.class)
+                .should()
+                .callMethod(Scenario.class, "programs")
+                .check(CLASSES);
+    }
+
     @Test
     void validationUsesNoToolchain() {
         noClasses()

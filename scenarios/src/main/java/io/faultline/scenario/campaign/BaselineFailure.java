@@ -36,7 +36,7 @@ public record BaselineFailure(Scenario scenario, String finding, boolean isViola
 
     /// Whether a scenario has programs, and faults to leave out.
     public static boolean appliesTo(Scenario scenario) {
-        return scenario.programs().isPresent()
+        return scenario.system().isBlackBox()
                 && (!scenario.faults().isEmpty() || scenario.swarm().isPresent());
     }
 

@@ -163,10 +163,10 @@ public final class Worker {
     }
 
     private static RunRecord record(Task task, Scenario scenario, Run run) {
-        if (task.search().isEmpty() || scenario.programs().isEmpty()) {
+        if (task.search().isEmpty() || !scenario.system().isBlackBox()) {
             return RunRecord.of(task, run);
         }
-        var programs = PreparedPrograms.of(scenario.programs().get().code());
+        var programs = PreparedPrograms.of(scenario.system().code());
         var assertions = SearchAssertions.of(programs.assertions().coverage(run.result().trace()));
         var judged = assertions.defer(run);
         var plain = RunRecord.of(task, judged);

@@ -33,9 +33,9 @@ final class ClientChecks extends ScenarioValidator {
                                             verify.place(),
                                             "verify must be at least 1s, because the clients read"
                                                     + " the final state in it"));
-                    var programs = bindings.at("programs", Programs.class);
+                    var programs = programs();
                     if (programs.isPresent()) {
-                        checkHosts(clients.value(), programs.get().value());
+                        checkHosts(clients.value(), programs.get());
                     } else if (problems.isEmpty()) {
                         problems.add(
                                 clients.place(),

@@ -3,7 +3,6 @@ package io.faultline.scenario.check;
 import io.faultline.report.metric.Metric;
 import io.faultline.report.metric.Metrics;
 import io.faultline.report.metric.ProgramMetrics;
-import io.faultline.scenario.format.Bindings;
 
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -13,12 +12,6 @@ import java.util.stream.Collectors;
 public final class MetricScope {
 
     private MetricScope() {}
-
-    /// Whether a scenario has programs, even if some of their settings are invalid.
-    static boolean hasPrograms(Bindings bindings) {
-        return bindings.all(String.class).stream()
-                .anyMatch(it -> it.path().startsWith("programs."));
-    }
 
     /// Returns an error message if the metric does not apply to the system.
     ///

@@ -27,17 +27,14 @@ final class ProgramChecks extends ScenarioValidator {
 
     @Override
     void check() {
-        checkPrograms();
+        programs().ifPresent(this::checkPrograms);
         checkVersions();
         checkRoles();
         checkSizes();
     }
 
     /// Programs make up the whole system, so there can be no modelled shards.
-    private void checkPrograms() {
-        if (!hasPrograms()) {
-            return;
-        }
+    private void checkPrograms(Programs programs) {
         bindings.at("topology.partitions", Integer.class)
                 .filter(partitions -> partitions.value() != 0)
                 .ifPresent(partitions ->
@@ -45,7 +42,6 @@ final class ProgramChecks extends ScenarioValidator {
                                 partitions.place(),
                                 "a scenario with programs must not have shards; remove"
                                         + " 'partitions'"));
-        var programs = bindings.at("programs", Programs.class).orElseThrow().value();
         checkActors(programs);
         bindings.all(Within.class).stream()
                 .filter(within -> within.value().limit().isEmpty())
@@ -58,10 +54,10 @@ final class ProgramChecks extends ScenarioValidator {
 
     /// A restart must not switch to a version that a program lacks, or it would test nothing.
     private void checkVersions() {
-        if (!hasPrograms() && !below("programs.").isEmpty()) {
+        var programs = programs();
+        if (programs.isEmpty() && hasPrograms()) {
             return; // The programs are invalid.
         }
-        var programs = bindings.at("programs", Programs.class).map(Binding::value);
         for (var restart : bindings.all(Restart.class)) {
             var version = bindings.at(restart.path() + ".version", String.class);
             if (version.isPresent() && programs.isEmpty()) {

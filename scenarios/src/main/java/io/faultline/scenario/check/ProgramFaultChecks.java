@@ -18,7 +18,7 @@ final class ProgramFaultChecks extends ScenarioValidator {
 
     @Override
     void check() {
-        if (hasPrograms() || !below("programs.").isEmpty()) {
+        if (hasPrograms()) {
             return;
         }
         for (var fault : bindings.all(Fault.class)) {

@@ -15,6 +15,7 @@ import io.faultline.scenario.format.Problems;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /// The base class of the scenario validators. A validator inspects the values that were parsed
@@ -59,8 +60,19 @@ abstract class ScenarioValidator {
                 .toList();
     }
 
+    /// The programs, if the scenario has them and they are valid.
+    Optional<Programs> programs() {
+        return bindings.at("programs", Programs.class).map(Binding::value);
+    }
+
+    /// Whether the scenario has programs, even invalid ones, which must not cause further errors.
     boolean hasPrograms() {
-        return bindings.at("programs", Programs.class).isPresent();
+        return hasPrograms(bindings);
+    }
+
+    static boolean hasPrograms(Bindings bindings) {
+        return bindings.all(String.class).stream()
+                .anyMatch(it -> it.path().startsWith("programs."));
     }
 
     static String range(String letter, int size) {

@@ -5,7 +5,6 @@ import io.faultline.report.invariant.history.HistoryCheck;
 import io.faultline.report.verdict.Occurrence;
 import io.faultline.scenario.FormerDefaults;
 import io.faultline.scenario.Judge;
-import io.faultline.scenario.Programs;
 import io.faultline.scenario.Vocabulary;
 import io.faultline.scenario.format.Binder;
 import io.faultline.scenario.format.Bindings;
@@ -54,7 +53,7 @@ public record ShardlessChecks(Bindings bindings, Vocabulary vocabulary, Problems
             boolean isMetric =
                     name.path().startsWith("thresholds.")
                             && name.path().endsWith("#key")
-                            && !MetricScope.hasPrograms(bindings)
+                            && !ScenarioValidator.hasPrograms(bindings)
                             && !isMeasured(name.value());
             if ((isExpected || isMetric)
                     && !OF_ALL.contains(name.value())
@@ -79,7 +78,7 @@ public record ShardlessChecks(Bindings bindings, Vocabulary vocabulary, Problems
 
     private boolean isOfPrograms(String name) {
         return name.equals(Judge.ANYTHING)
-                ? bindings.at("programs", Programs.class).isPresent()
+                ? ScenarioValidator.hasPrograms(bindings)
                 : Arrays.stream(Occurrence.values())
                         .anyMatch(it -> it.isOfPrograms() && it.label().equals(name));
     }

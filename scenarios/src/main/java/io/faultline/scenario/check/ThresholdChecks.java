@@ -68,7 +68,7 @@ final class ThresholdChecks extends ScenarioValidator {
     }
 
     private boolean isOfPrograms() {
-        return MetricScope.hasPrograms(bindings) && size("topology.partitions") == 0;
+        return hasPrograms() && size("topology.partitions") == 0;
     }
 
     /// Whether a metric exists in this kind of system.

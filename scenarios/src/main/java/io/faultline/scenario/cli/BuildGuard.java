@@ -29,7 +29,7 @@ final class BuildGuard {
     }
 
     boolean hasPrograms() {
-        return scenarios.stream().anyMatch(scenario -> scenario.programs().isPresent());
+        return scenarios.stream().anyMatch(scenario -> !scenario.system().code().isEmpty());
     }
 
     /// Rejects the runs in a directory if they come from another build.

@@ -127,7 +127,7 @@ abstract class CellsCommand implements Callable<Integer> {
             return engines.runElsewhere();
         }
         var folder = campaigns.folder(kind, scenario.name());
-        campaigns.isOf(scenario.programs().isEmpty() ? List.of(scenario) : scenarios(plan));
+        campaigns.isOf(scenario.system().code().isEmpty() ? List.of(scenario) : scenarios(plan));
         var text = plan.text(Version.text());
         try (var engine = engines.engine(jobs, jobs.engine());
                 var log = shards.open(campaigns, folder, text)) {

@@ -110,13 +110,12 @@ final class FilesCommand implements Callable<Integer> {
     }
 
     private void check(Scenario scenario) {
-        var hosts =
-                scenario.programs()
-                        .orElseThrow(() ->
-                                new UsageException(
-                                        "only programs have files, but %s has no 'programs'"
-                                                .formatted(scenario.name())))
-                        .hosts();
+        var hosts = scenario.system().hosts();
+        if (hosts.isEmpty()) {
+            throw new UsageException(
+                    "only programs have files, but %s has no 'programs'"
+                            .formatted(scenario.name()));
+        }
         if (!hosts.contains(host)) {
             throw new UsageException(
                     "no program runs on a host '%s'%s"

@@ -159,7 +159,7 @@ final class RunSource {
     /// The setting with which a seed of an earlier release's search gets the faults that it had.
     private static Optional<Map<String, String>> formerSwarm(Recorded run, Scenario scenario) {
         return scenario.swarm()
-                .filter(_ -> scenario.programs().isPresent() && !run.madeBy().isAll(Version.text()))
+                .filter(_ -> scenario.system().isBlackBox() && !run.madeBy().isAll(Version.text()))
                 .filter(swarm ->
                         run.madeBy().precedeConnectionFaults() && swarm.hasDefaultKinds(scenario))
                 .map(swarm ->

@@ -164,7 +164,7 @@ final class SearchCommand implements Callable<Integer> {
         var scenario = written.scenario();
         if (guided && !GuidedPlanner.appliesTo(scenario)) {
             throw new UsageException(
-                    scenario.programs().isEmpty()
+                    !scenario.system().isBlackBox()
                             ? "--guided requires a scenario with programs, but %s has none; search it without --guided"
                                     .formatted(scenario.name())
                             : "--guided requires random faults for programs, but %s generates none; add --swarm, or check swarm.faults and phases.chaos"
@@ -230,9 +230,9 @@ final class SearchCommand implements Callable<Integer> {
         long start = System.nanoTime();
         var version = folder.madeBy().toString();
         var failures = new FailureResults(files, Version.text());
-        boolean hasPrograms = plan.scenario().programs().isPresent();
+        boolean isBlackBox = plan.scenario().system().isBlackBox();
         var timelines =
-                hasPrograms
+                isBlackBox
                         ? new FirstFailureReports(
                                 folder.path(),
                                 (record, run, place) -> {
@@ -252,7 +252,7 @@ final class SearchCommand implements Callable<Integer> {
                     var found = new SearchReport(search, campaign.ending().orElseThrow(), version);
                     timelines.keep(found);
                     files.write(found);
-                    if (hasPrograms && !here.isInterrupted()) {
+                    if (isBlackBox && !here.isInterrupted()) {
                         failures.complete(
                                 found,
                                 search.passingRuns(),
@@ -315,7 +315,7 @@ final class SearchCommand implements Callable<Integer> {
         // Among redundant faults, an explanation cannot single out the ones that did the damage.
         var simplest =
                 report.shrunk().containsKey(first.getKey())
-                                && report.plan().scenario().programs().isPresent()
+                                && report.plan().scenario().system().isBlackBox()
                         ? source.arguments(results.resolve(SearchReport.file(first.getValue())))
                         : failure;
         if (report.exitCode() != Exit.INTERNAL) {

@@ -118,7 +118,7 @@ final class ShrinkCommand implements Callable<Integer> {
             out.print(json ? report.json() : Launcher.reproducing(Path.of(""), text(report, file)));
             out.flush();
             progress.hint("results: " + file.resolveSibling("shrunk.html"));
-            if (meant.scenario().programs().isPresent() && first.failure().isEmpty()) {
+            if (meant.scenario().system().isBlackBox() && first.failure().isEmpty()) {
                 progress.next("explain", source.arguments(file));
             }
             return ticker.isInterrupted() ? Exit.INTERRUPTED : Exit.OK;

@@ -45,7 +45,7 @@ final class ClientPhases {
     /// The processes of the clients.
     List<Part> parts(ProgramDirectories roots) {
         var parts = new ArrayList<Part>();
-        var load = scenario.programs().flatMap(it -> it.load(scenario.phases(), scenario.seed()));
+        var load = scenario.system().load(scenario.phases(), scenario.seed());
         boolean probes =
                 load.isPresent()
                         || !scenario.expect().progress().equals(Optional.of(OptionalLimit.OFF));
@@ -61,7 +61,7 @@ final class ClientPhases {
                                                     name,
                                                     List.copyOf(all.names()).indexOf(name),
                                                     client,
-                                                    scenario.programs().orElseThrow()::service,
+                                                    scenario.system()::service,
                                                     directory,
                                                     scenario.phases().verify(),
                                                     load,

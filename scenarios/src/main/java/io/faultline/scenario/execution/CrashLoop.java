@@ -50,11 +50,9 @@ public final class CrashLoop {
     /// @param cause its last uncaught exception, or else its last line
     private record Exit(int code, String cause) {}
 
-    private CrashLoop(Scenario scenario) {
-        var hosts = scenario.programs().map(Programs::hosts).orElse(List.of());
-        hosts.stream()
-                .filter(host -> !waitsForInitSteps(scenario.programs().orElseThrow(), host))
-                .forEach(unstarted::add);
+    private CrashLoop(Scenario scenario, Programs programs) {
+        var hosts = programs.hosts();
+        hosts.stream().filter(host -> !waitsForInitSteps(programs, host)).forEach(unstarted::add);
         hosts.stream()
                 .filter(host ->
                         scenario.expect().observed().stream()
@@ -76,8 +74,8 @@ public final class CrashLoop {
     }
 
     /// Stops a simulation at the exit that completes a loop.
-    static void watch(Scenario scenario, Simulation simulation) {
-        var loop = new CrashLoop(scenario);
+    static void watch(Scenario scenario, Programs programs, Simulation simulation) {
+        var loop = new CrashLoop(scenario, programs);
         simulation.listen(entry -> {
             if (loop.isCompletedBy(entry)) {
                 simulation.stop();
@@ -87,7 +85,10 @@ public final class CrashLoop {
 
     /// The exit that has completed a loop.
     public static Optional<Trace.Entry> in(Scenario scenario, Trace trace) {
-        var loop = new CrashLoop(scenario);
+        if (!(scenario.system() instanceof Programs programs)) {
+            return Optional.empty();
+        }
+        var loop = new CrashLoop(scenario, programs);
         for (var entry :
                 trace.only(FaultInjected.class, ProgramObserved.class, ConnectionFailed.class)) {
             if (loop.isCompletedBy(entry)) {

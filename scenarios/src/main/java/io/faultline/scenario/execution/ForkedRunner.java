@@ -10,7 +10,6 @@ import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
-import io.faultline.scenario.program.ProgramSettings;
 import io.faultline.scenario.program.TransformedClassFiles;
 import io.faultline.scenario.worker.AbandonedJobException;
 import io.faultline.scenario.worker.WorkerJob;
@@ -73,9 +72,7 @@ final class ForkedRunner implements SimulationRunner {
         var options = new Run.Options(replay, "");
         var check = DeterminismCheck.ofOutputs(agenda -> run(drawn, options.on(agenda)));
         if (check.isSame()
-                || scenario.programs().stream()
-                        .flatMap(programs -> programs.hosts().stream().map(programs::whole))
-                        .noneMatch(ProgramSettings::isNative)) {
+                || scenario.system().code().stream().noneMatch(it -> it.settings().isNative())) {
             return check;
         }
         var traced =

@@ -37,7 +37,7 @@ final class HangWatch {
         this.scenario = scenario;
         this.simulation = simulation;
         this.world = world;
-        if (scenario.programs().isPresent()) {
+        if (scenario.system().isBlackBox()) {
             simulation.listen(entry -> {
                 if (entry.what() instanceof ThreadDeadlock && atDeadlock.isEmpty()) {
                     atDeadlock = dump(entry.time());
@@ -94,7 +94,7 @@ final class HangWatch {
     /// The dumps of the finished run. After an early end, a thread may still be running, so no
     /// further dump is taken.
     HangDumps finish(Outcome outcome) {
-        if (scenario.programs().isEmpty()) {
+        if (!scenario.system().isBlackBox()) {
             return HangDumps.NONE;
         }
         return new HangDumps(

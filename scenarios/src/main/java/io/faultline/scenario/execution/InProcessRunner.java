@@ -21,6 +21,7 @@ import io.faultline.report.chart.ClusterMap;
 import io.faultline.report.verdict.Threshold;
 import io.faultline.scenario.Alteration;
 import io.faultline.scenario.Alteration.Reroll;
+import io.faultline.scenario.Programs;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.execution.AbortWatch.Ended;
@@ -46,10 +47,10 @@ public final class InProcessRunner implements SimulationRunner {
     SimulationOutput run(
             Scenario scenario, Run.Options options, InspectionPoints stops, boolean tracesCalls) {
         var ready = ready(scenario, options.alteration(), options.replay(), options.agenda());
-        if (scenario.programs().isEmpty()) {
+        if (!(scenario.system() instanceof Programs programs)) {
             return run(scenario, options, ready, stops);
         }
-        CrashLoop.watch(scenario, ready.simulation);
+        CrashLoop.watch(scenario, programs, ready.simulation);
         if (tracesCalls) {
             NativeSpec.traceCalls(ready.world);
         }
@@ -207,8 +208,7 @@ public final class InProcessRunner implements SimulationRunner {
     private static World prepare(
             Scenario scenario, Alteration alteration, List<Reroll> rerolls, ClientPhases clients) {
         var parts = new ArrayList<>(scenario.protocol().parts());
-        if (scenario.programs().isPresent()) {
-            var programs = scenario.programs().get();
+        if (scenario.system() instanceof Programs programs) {
             var roots = ProgramDirectories.forNewRun();
             parts.addAll(
                     new ProgramProcesses(programs, scenario.phases(), scenario.seed(), roots)

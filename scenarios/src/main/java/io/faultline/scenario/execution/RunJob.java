@@ -2,7 +2,6 @@ package io.faultline.scenario.execution;
 
 import io.faultline.kernel.Agenda;
 import io.faultline.kernel.SimTime;
-import io.faultline.model.RecordCopier;
 import io.faultline.model.runtime.LoaderPool;
 import io.faultline.model.runtime.NativeCodeObserver;
 import io.faultline.model.runtime.TransformedClasses;
@@ -22,7 +21,6 @@ import io.faultline.scenario.worker.WorkerJob;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /// A request to a worker JVM to simulate one scenario. The scenario is sent as text, and the worker
@@ -42,12 +40,7 @@ record RunJob(
         implements WorkerJob<SimulationOutput> {
 
     static RunJob of(Scenario scenario, Run.Options options) {
-        var whole =
-                scenario.programs()
-                        .map(programs -> programs.with(PreparedPrograms.of(programs.code())))
-                        .map(programs ->
-                                RecordCopier.in(scenario, "programs", Optional.of(programs)))
-                        .orElse(scenario);
+        var whole = scenario.withPrograms(it -> it.with(PreparedPrograms.of(it.code())));
         return new RunJob(
                 ScenarioWriter.write(whole),
                 OwnCode.places(),

@@ -2,10 +2,12 @@ package io.faultline.scenario.execution;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
-import io.faultline.model.program.Program;
 import io.faultline.report.chart.ClusterMap;
+import io.faultline.scenario.Programs;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
+import io.faultline.scenario.SystemUnderTest.Adapters;
+import io.faultline.scenario.SystemUnderTest.Model;
 
 import java.time.Duration;
 import java.util.Optional;
@@ -15,11 +17,10 @@ public sealed interface SimulationRunner permits InProcessRunner, ForkedRunner {
 
     /// Returns the runner that a scenario needs.
     static SimulationRunner of(Scenario scenario) {
-        boolean hasPrograms =
-                scenario.programs().isPresent()
-                        || scenario.protocol().actors().values().stream()
-                                .anyMatch(Program.class::isInstance);
-        return hasPrograms ? new ForkedRunner() : new InProcessRunner();
+        return switch (scenario.system()) {
+            case Model _ -> new InProcessRunner();
+            case Adapters _, Programs _ -> new ForkedRunner();
+        };
     }
 
     /// Runs a scenario to its end.

@@ -42,7 +42,7 @@ public record ExplainPage(ExplainReport report) {
         var name = explanation.run().scenario();
         var style =
                 Html.resource("report.css")
-                        + (explanation.scenario().programs().isPresent()
+                        + (explanation.scenario().system().isBlackBox()
                                 ? Html.resource("program.css")
                                 : "");
         return Html.page(

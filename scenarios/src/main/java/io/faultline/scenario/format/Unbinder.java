@@ -125,8 +125,8 @@ public final class Unbinder {
         if (type.isAnnotationPresent(Shorthand.class)) {
             return shorthand(type, parts(record));
         }
-        var family = family(type);
-        if (family.isEmpty()) {
+        // Where users choose the keys, none is reserved for the kind.
+        if (family(type).isEmpty() || Component.of(type).stream().anyMatch(Component::hasOthers)) {
             return parts(record);
         }
         var name = value(Kind.name(type));

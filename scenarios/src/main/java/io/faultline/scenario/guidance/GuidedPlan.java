@@ -36,10 +36,8 @@ public record GuidedPlan(
     /// The scenario of the run, in which nothing is left to generate.
     public Scenario applyTo(Scenario searched) {
         return RecordCopier.in(
-                searched.withSeed(seed),
-                "programs",
-                searched.programs()
-                        .map(it ->
+                searched.withSeed(seed)
+                        .withPrograms(it ->
                                 variesLoad
                                         ? RecordCopier.in(it, "varyLoad", Optional.of(true))
                                         : it),

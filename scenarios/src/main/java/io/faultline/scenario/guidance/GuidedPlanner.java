@@ -3,6 +3,7 @@ package io.faultline.scenario.guidance;
 import io.faultline.kernel.random.RandomStreams;
 import io.faultline.scenario.FaultSampler;
 import io.faultline.scenario.PlannedFault;
+import io.faultline.scenario.Programs;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.guidance.Corpus.Branch;
 
@@ -58,7 +59,8 @@ public final class GuidedPlanner {
         this.chaos = scenario.phases().chaos();
         // Thresholds may presume the load that the scenario states.
         this.mayVaryLoad =
-                scenario.programs().orElseThrow().varyLoad().isEmpty()
+                scenario.system() instanceof Programs programs
+                        && programs.varyLoad().isEmpty()
                         && scenario.thresholds().isEmpty();
     }
 

@@ -71,7 +71,7 @@ public final class ClientProgressCheck {
         declared = scenario.clients().map(Clients::names).orElse(Set.of());
         var all = history.calls();
         var clients = all.stream().map(ClientCall::client).collect(Collectors.toSet());
-        disruptions = new Disruptions(scenario.programs().orElseThrow(), clients, trace, end);
+        disruptions = new Disruptions(scenario.system(), clients, trace, end);
         periods = disruptions.faultFree();
         var series =
                 periods.isEmpty()
@@ -133,9 +133,10 @@ public final class ClientProgressCheck {
     public static Optional<ClientProgressCheck> of(
             Scenario scenario, Trace trace, ClientHistory history, SimTime end) {
         var expect = scenario.expect();
-        return scenario.programs()
-                .filter(_ -> !expect.progress().equals(Optional.of(OptionalLimit.OFF)))
-                .map(_ -> new ClientProgressCheck(scenario, trace, history, end.nanos()));
+        return scenario.system().isBlackBox()
+                        && !expect.progress().equals(Optional.of(OptionalLimit.OFF))
+                ? Optional.of(new ClientProgressCheck(scenario, trace, history, end.nanos()))
+                : Optional.empty();
     }
 
     /// The result; empty if the default check could not decide.

@@ -11,6 +11,9 @@ import io.faultline.report.verdict.CheckId;
 import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
+import io.faultline.scenario.Programs;
+import io.faultline.scenario.SystemUnderTest.Adapters;
+import io.faultline.scenario.SystemUnderTest.Model;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +34,10 @@ final class CoverageCheck implements Check {
             results.add(
                     vacuous(
                             CheckKind.HAS_EXPECTATIONS.of(
-                                    scenario.programs().isPresent() ? "programs" : "actors"),
+                                    switch (scenario.system()) {
+                                        case Model _, Adapters _ -> "actors";
+                                        case Programs _ -> "programs";
+                                    }),
                             "there are no expectations; add a custom invariant, goal or observation"
                                     + " under expect"));
         }

@@ -15,7 +15,7 @@ import io.faultline.model.observation.ProgramObserved.PortOpened;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 import io.faultline.report.course.InjectionId;
-import io.faultline.scenario.Programs;
+import io.faultline.scenario.SystemUnderTest;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -58,7 +58,7 @@ final class Disruptions {
 
     /// @param clients the programs that make calls; they do not count as servers, even if they open
     ///   a port
-    Disruptions(Programs programs, Set<String> clients, Trace trace, long end) {
+    Disruptions(SystemUnderTest system, Set<String> clients, Trace trace, long end) {
         this.end = end;
         firstFault = end;
         trace.all(FaultHealed.class).map(InjectionId::of).forEach(healed::add);
@@ -79,7 +79,7 @@ final class Disruptions {
                 .filter(it -> !clients.contains(it))
                 .forEach(it -> intervals.add(new Interval(0, firstStarts.get(it))));
         for (var exit : List.copyOf(exited.values())) {
-            if (programs.restarts(exit.actor())) {
+            if (system.restarts(exit.actor())) {
                 restarted(exit.actor(), end);
             } else if (hasClosedPort(exit) && !clients.contains(exit.actor())) {
                 intervals.add(new Interval(exit.time().nanos(), end));

@@ -9,6 +9,7 @@ import io.faultline.report.invariant.history.ClientHistory;
 import io.faultline.report.metric.Measurement;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.scenario.Expectations;
+import io.faultline.scenario.Programs;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.execution.SimulationOutput;
 import io.faultline.scenario.program.PreparedPrograms;
@@ -63,8 +64,8 @@ public record FinishedRun(
 
     /// The results of the assertions in the code of its programs.
     List<Judgement> assertions() {
-        return scenario.programs()
-                .map(it -> PreparedPrograms.of(it.code()).assertions().judge(trace()))
-                .orElse(List.of());
+        return scenario.system() instanceof Programs programs
+                ? PreparedPrograms.of(programs.code()).assertions().judge(trace())
+                : List.of();
     }
 }

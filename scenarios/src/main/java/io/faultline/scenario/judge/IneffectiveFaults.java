@@ -31,7 +31,7 @@ public record IneffectiveFaults(Scenario scenario, Set<Integer> without, Trace t
         var explained = new HashSet<>(without);
         trace.all(FaultTookEffect.class).forEach(it -> explained.add(it.fault()));
         // Many random faults of a model hit nodes that are already down; that needs no explanation.
-        boolean isEachMeant = scenario.programs().isPresent() || explained.equals(without);
+        boolean isEachMeant = scenario.system().isBlackBox() || explained.equals(without);
         trace.all(FaultSkipped.class).forEach(it -> explained.add(it.fault()));
         var injected = new HashMap<Integer, Trace.Entry>(); // looked up, never iterated
         for (var entry : trace.only(FaultInjected.class)) {

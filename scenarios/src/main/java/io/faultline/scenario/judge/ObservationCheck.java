@@ -25,7 +25,7 @@ final class ObservationCheck implements Check {
     private static Concern concern(Finding finding, FinishedRun run) {
         boolean isMissed =
                 !finding.held()
-                        && run.scenario().programs().isPresent()
+                        && run.scenario().system().isBlackBox()
                         && run.expect().observed().stream()
                                 .filter(it -> it.between().isPresent() && it.count().isEmpty())
                                 .anyMatch(it ->

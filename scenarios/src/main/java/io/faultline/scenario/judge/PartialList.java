@@ -72,7 +72,7 @@ record PartialList(ClientCall read, int size, boolean isOldest, boolean mayBeLos
                         run.trace().get(after.getFirst().end().orElseThrow()).time().nanos());
         var faults =
                 new Disruptions(
-                        run.scenario().programs().orElseThrow(),
+                        run.scenario().system(),
                         Set.of(read.client()),
                         run.trace(),
                         run.end().nanos());

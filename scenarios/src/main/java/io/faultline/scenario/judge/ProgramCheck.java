@@ -28,7 +28,7 @@ public record ProgramCheck(Scenario scenario, Trace trace) {
 
     /// The results of the checks that do not hold.
     static List<Judgement> judge(FinishedRun run) {
-        return run.scenario().programs().isPresent() || run.trace().has(ProgramObserved.class)
+        return run.scenario().system().isBlackBox() || run.trace().has(ProgramObserved.class)
                 ? new ProgramCheck(run.scenario(), run.trace()).failed(run.isComplete())
                 : List.of();
     }
@@ -45,8 +45,8 @@ public record ProgramCheck(Scenario scenario, Trace trace) {
                 .map(StuckThread::judgement)
                 .ifPresent(judgements::add);
 
-        if (isComplete) {
-            scenario.programs().ifPresent(programs -> judgements.addAll(unstarted(programs)));
+        if (isComplete && scenario.system() instanceof Programs programs) {
+            judgements.addAll(unstarted(programs));
         }
         return judgements;
     }
@@ -57,7 +57,8 @@ public record ProgramCheck(Scenario scenario, Trace trace) {
         var judgement = occurrence.never(trace);
         return occurrence == Occurrence.ASSERTION_FAILED
                         && judgement.answer() == Answer.HELD
-                        && scenario.programs().filter(it -> !it.hasAssertionsEnabled()).isPresent()
+                        && scenario.system() instanceof Programs programs
+                        && !programs.hasAssertionsEnabled()
                 ? new Judgement(
                         judgement.check(),
                         Concern.COVERAGE,

@@ -4,6 +4,7 @@ import io.faultline.report.diagnosis.Finding;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.report.verdict.Note;
 import io.faultline.report.verdict.Verdict;
+import io.faultline.scenario.Programs;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -22,8 +23,7 @@ public final class RunChecks {
                                     .map(it ->
                                             new DeclaredClientCheck(
                                                             it,
-                                                            run.scenario().programs().orElseThrow()
-                                                                    ::restarts,
+                                                            run.scenario().system()::restarts,
                                                             run.trace(),
                                                             run.clients())
                                                     .judge(run.isComplete()))
@@ -55,12 +55,15 @@ public final class RunChecks {
     }
 
     private static List<Note> notes(FinishedRun run) {
-        var notes = new ArrayList<>(SubstituteChecks.notes(run.trace(), run.scenario().programs()));
-        run.scenario().programs().ifPresent(it -> notes.addAll(ServerNotes.of(it, run.trace())));
+        var system = run.scenario().system();
+        var notes = new ArrayList<>(SubstituteChecks.notes(run.trace(), system));
+        if (system instanceof Programs programs) {
+            notes.addAll(ServerNotes.of(programs, run.trace()));
+        }
         NativeCodeNote.of(run.trace()).ifPresent(notes::add);
-        run.scenario()
-                .programs()
-                .ifPresent(it -> notes.addAll(new LaunchNotes(it, run.trace()).notes()));
+        if (system instanceof Programs programs) {
+            notes.addAll(new LaunchNotes(programs, run.trace()).notes());
+        }
         var servers = run.clients().ignoredServers();
         if (!servers.isEmpty()) {
             notes.add(

@@ -4,6 +4,7 @@ import io.faultline.kernel.Trace;
 import io.faultline.model.observation.ProgramObserved.UnsupportedFeature;
 import io.faultline.report.verdict.Note;
 import io.faultline.scenario.Programs;
+import io.faultline.scenario.SystemUnderTest;
 import io.faultline.scenario.program.ProgramSettings;
 import io.faultline.scenario.program.ServerChoice;
 
@@ -45,7 +46,10 @@ final class ServerNotes {
     }
 
     /// Why a host runs a substitute instead of the real server, and the remedy.
-    static Optional<String> obstacle(Programs programs, String host) {
+    static Optional<String> obstacle(SystemUnderTest system, String host) {
+        if (!(system instanceof Programs programs)) {
+            return Optional.empty();
+        }
         return programs.programOn(host)
                 .map(programs::whole)
                 .flatMap(ServerChoice::of)

@@ -47,8 +47,8 @@ final class SilentClients {
         declared = scenario.clients().map(Clients::names).orElse(Set.of());
         var phases = scenario.phases();
         steady =
-                scenario.programs()
-                        .flatMap(it -> it.load(phases, scenario.seed()))
+                scenario.system()
+                        .load(phases, scenario.seed())
                         .map(_ -> phases.at(phases.chaos()).nanos())
                         .orElse(0L);
     }

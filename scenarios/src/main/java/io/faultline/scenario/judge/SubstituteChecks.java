@@ -7,7 +7,7 @@ import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.report.verdict.Note;
-import io.faultline.scenario.Programs;
+import io.faultline.scenario.SystemUnderTest;
 import io.faultline.substitute.Substitute;
 
 import java.util.Collection;
@@ -34,10 +34,10 @@ public final class SubstituteChecks {
                 .toList();
     }
 
-    static List<Note> notes(Trace trace, Optional<Programs> programs) {
+    static List<Note> notes(Trace trace, SystemUnderTest system) {
         return uses(trace).stream()
                 .map(it ->
-                        programs.flatMap(all -> ServerNotes.obstacle(all, it.host))
+                        ServerNotes.obstacle(system, it.host)
                                 .map(why ->
                                         new Note(
                                                 Note.FALLBACK,

@@ -2,6 +2,7 @@ package io.faultline.scenario.lint;
 
 import io.faultline.model.Definition;
 import io.faultline.scenario.ParsedScenario;
+import io.faultline.scenario.Programs;
 import io.faultline.scenario.lint.Contradiction.Setting;
 
 import java.time.Duration;
@@ -15,23 +16,22 @@ public record StartsAfterEnd() implements LintRule {
 
     @Override
     public Stream<Contradiction> check(ParsedScenario written) {
-        return written.scenario().programs().stream()
-                .flatMap(programs -> programs.programs().keySet().stream())
-                .flatMap(name -> check(written, name));
+        return written.scenario().system() instanceof Programs programs
+                ? programs.programs().keySet().stream()
+                        .flatMap(name -> check(written, programs, name))
+                : Stream.empty();
     }
 
-    private Stream<Contradiction> check(ParsedScenario written, String name) {
+    private Stream<Contradiction> check(ParsedScenario written, Programs programs, String name) {
         var scenario = written.scenario();
-        return scenario.programs().orElseThrow().lateStart(name, scenario.phases()).stream()
+        return programs.lateStart(name, scenario.phases()).stream()
                 .flatMap(reason ->
                         broken(
                                 name + " never starts",
                                 reason,
                                 Remedy.atLeast(
                                         "phases.quiet",
-                                        scenario.programs()
-                                                .orElseThrow()
-                                                .starts(name)
+                                        programs.starts(name)
                                                 .orElseThrow()
                                                 .minus(scenario.phases().chaos())
                                                 .plus(TIME_TO_RUN)),

@@ -99,7 +99,7 @@ public final class GuidedScenarios {
                     .filter(it -> it.isAbsolute() && Files.exists(it))
                     .forEach(paths::add);
         }
-        for (var code : scenario.programs().orElseThrow().code()) {
+        for (var code : scenario.system().code()) {
             if (code.settings().service().isEmpty() && code.settings().command().isEmpty()) {
                 code.allVersions().flatMap(ProgramCode::sourceFiles).forEach(paths::add);
             }

@@ -229,7 +229,7 @@ public final class Search implements Planner {
         var record = run.get();
         var brought = SearchDiscovery.of(record, summary);
         rounds.ifPresent(it -> it.learn(record));
-        if (plan.scenario().programs().isPresent()) {
+        if (plan.scenario().system().isBlackBox()) {
             causes.add(record);
         }
         boolean coversMore = guided.add(record, summary);

@@ -388,7 +388,7 @@ public record SearchReport(
                                             group.seed(),
                                             brokenOff(
                                                     finding.getValue(),
-                                                    plan.scenario().programs().isPresent()
+                                                    plan.scenario().system().isBlackBox()
                                                             || new Signature(entry.getKey())
                                                                     .isProvisional()))));
             Optional.ofNullable(causes.get(entry.getKey()))
@@ -442,7 +442,7 @@ public record SearchReport(
 
     /// Whether the first failures were rerun in a fresh JVM. Earlier releases did not do this.
     private boolean wereFailuresRerun() {
-        return plan.scenario().programs().isPresent()
+        return plan.scenario().system().isBlackBox()
                 && !firstFailures().isEmpty()
                 && VersionStamp.read(version).versions().size() == 1;
     }

@@ -75,7 +75,7 @@ public final class Shrink {
     private static final Set<String> KEPT = Set.of("apiVersion", "name", "about");
 
     private final ShrinkState reduced;
-    private final boolean hasPrograms;
+    private final boolean isBlackBox;
 
     /// What came of it.
     ///
@@ -97,7 +97,7 @@ public final class Shrink {
 
     private Shrink(ShrinkState reduced) {
         this.reduced = reduced;
-        this.hasPrograms = reduced.scenario().programs().isPresent();
+        this.isBlackBox = reduced.scenario().system().isBlackBox();
     }
 
     /// Shrinks a scenario with a seed with which it is not clean.
@@ -149,7 +149,7 @@ public final class Shrink {
     }
 
     private void shrink() {
-        if (hasPrograms) {
+        if (isBlackBox) {
             reduced.leaveDefaultsOut(
                     path -> isSetting(path) && !path.equals(SEED) && !selectsCode(path));
         }
@@ -250,7 +250,7 @@ public final class Shrink {
     /// Leaves out a fault with which the same goes wrong with another seed. The threads of programs
     /// run in another order then, and a fault that changed no more than that is not needed.
     private void otherSeeds() {
-        if (!hasPrograms) {
+        if (!isBlackBox) {
             return;
         }
         for (int i = draft().size(FAULTS) - 1; i >= 0; i--) {
@@ -548,7 +548,7 @@ public final class Shrink {
     /// Every place that has something that may be changed.
     private List<Path> paths() {
         return draft().paths().stream()
-                .filter(path -> !hasPrograms || OF_PROGRAMS.stream().noneMatch(path::isBelow))
+                .filter(path -> !isBlackBox || OF_PROGRAMS.stream().noneMatch(path::isBelow))
                 .toList();
     }
 

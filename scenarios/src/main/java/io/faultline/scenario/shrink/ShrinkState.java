@@ -200,7 +200,7 @@ final class ShrinkState {
     /// check is violated: other violations, and their order, depend on thread scheduling.
     private boolean isTheSame(Run again) {
         return Signature.of(again).equals(original)
-                || scenario.programs().isPresent()
+                || scenario.system().isBlackBox()
                         && again.failure().isEmpty()
                         && again.result().verdict().judgements().stream()
                                 .filter(judgement -> judgement.answer() == Answer.VIOLATED)
@@ -258,8 +258,8 @@ final class ShrinkState {
     /// show what the programs need, and removing it would make the expectations fail for the wrong
     /// reason.
     private boolean leavesPrograms(Scenario changed) {
-        return scenario.programs().isEmpty()
-                || changed.programs().equals(scenario.programs())
+        return !scenario.system().isBlackBox()
+                || changed.system().equals(scenario.system())
                         && changed.clients().equals(scenario.clients())
                         && changed.topology().equals(scenario.topology())
                         && changed.phases().equals(scenario.phases())

@@ -1,0 +1,55 @@
+package io.faultline.scenario;
+
+import io.faultline.scenario.client.LoadProfile;
+import io.faultline.scenario.program.ProgramCode;
+import io.faultline.scenario.service.ServiceKind;
+
+import java.util.List;
+import java.util.Optional;
+
+/// What a scenario tests: a [Model], [Adapters] or unmodified [Programs]. Code that treats them
+/// differently asks a method here, or switches over all three without a default.
+public sealed interface SystemUnderTest
+        permits SystemUnderTest.Model, SystemUnderTest.Adapters, Programs {
+
+    /// The built-in model and custom actors, which run in the calling JVM.
+    record Model() implements SystemUnderTest {}
+
+    /// A model with actors that run a library's threads, which need a worker JVM.
+    record Adapters() implements SystemUnderTest {}
+
+    /// Whether Faultline knows the system only by its output and its clients' calls. Failures are
+    /// then grouped and explained by logs, and the scenario's hosts, phases and expectations are
+    /// facts that shrinking must keep.
+    default boolean isBlackBox() {
+        return switch (this) {
+            case Model _, Adapters _ -> false;
+            case Programs _ -> true;
+        };
+    }
+
+    /// The names of the hosts that run programs.
+    default List<String> hosts() {
+        return List.of();
+    }
+
+    /// Where the code of each program comes from. A result holds only for one build of this code.
+    default List<ProgramCode> code() {
+        return List.of();
+    }
+
+    /// The backing service that a program or host runs, if it runs one.
+    default Optional<ServiceKind> service(String name) {
+        return Optional.empty();
+    }
+
+    /// Whether a host runs a program that is started again after it exits.
+    default boolean restarts(String host) {
+        return false;
+    }
+
+    /// The load that a seed generates; empty without `varyLoad`.
+    default Optional<LoadProfile> load(Phases phases, long seed) {
+        return Optional.empty();
+    }
+}
