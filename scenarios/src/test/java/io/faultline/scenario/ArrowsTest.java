@@ -121,7 +121,7 @@ class ArrowsTest {
                 .check(CLASSES);
     }
 
-    /// A simulated host has no other classes of Faultline on its class path.
+    /// A simulated host has no other classes of Faultline than these and the patched JDK's.
     @ParameterizedTest
     @CsvSource({"substitute, substitute", "starter, starter", "driver, client"})
     void guestCodeUsesOnlyWhatItsHostHas(String guest, String available) {
@@ -133,7 +133,9 @@ class ArrowsTest {
                         resideInAnyPackage(ROOT + ".")
                                 .and(
                                         resideOutsideOfPackages(
-                                                ROOT + guest + "..", ROOT + available + "..")))
+                                                ROOT + guest + "..",
+                                                ROOT + available + "..",
+                                                ROOT + "jdk")))
                 .check(CLASSES);
     }
 

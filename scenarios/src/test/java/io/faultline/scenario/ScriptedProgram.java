@@ -1,5 +1,9 @@
 package io.faultline.scenario;
 
+import io.faultline.jdk.GuestReport.RequestUnsupported;
+import io.faultline.jdk.GuestReport.SubstituteStarted;
+import io.faultline.substitute.Substitute;
+
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.util.concurrent.locks.ReentrantLock;
@@ -20,8 +24,20 @@ final class ScriptedProgram {
                 case "spawn" -> new ProcessBuilder(words[1]).start().waitFor();
                 case "deadlock" -> deadlock();
                 case "flood" -> flood(words[1]);
+                case "print" -> System.out.println(words[1]);
+                case "Faultline's" -> actAsRedisSubstitute(step);
                 default -> System.out.println(step);
             }
+        }
+    }
+
+    /// Prints the banner or a refusal, and sends the report that the substitute sends with it.
+    private static void actAsRedisSubstitute(String line) {
+        System.out.println(line);
+        if (line.equals(Substitute.REDIS.banner())) {
+            new SubstituteStarted(Substitute.REDIS.name()).send();
+        } else {
+            new RequestUnsupported(line).send();
         }
     }
 

@@ -14,6 +14,8 @@ import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.RandomAccess;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -66,6 +68,9 @@ public final class Trace implements Iterable<Trace.Entry> {
     // An entry's slot in `kept` and `blocks` is its index without the spilled entries before it.
     private SpilledLines spilled;
     private long keptText;
+
+    /// The values of the [Annotation]s, by the index of their entry.
+    final SortedMap<Integer, Object> annotations = new TreeMap<>();
 
     // Where the observations of each class are; the order of classes makes no difference.
     private final Map<Class<?>, BitSet> places = new HashMap<>();

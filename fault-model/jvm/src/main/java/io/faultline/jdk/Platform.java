@@ -93,6 +93,9 @@ public interface Platform {
     /// The program has written to its standard output or standard error.
     void print(byte[] text, boolean isError);
 
+    /// One of Faultline's own programs has sent a report.
+    void report(GuestReport report);
+
     /// The program has written to the output of the Antithesis SDK.
     void sdkOutput(byte[] text);
 

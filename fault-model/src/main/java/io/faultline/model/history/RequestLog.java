@@ -1,5 +1,8 @@
 package io.faultline.model.history;
 
+import io.faultline.jdk.GuestReport;
+import io.faultline.jdk.GuestReport.AttemptEnded;
+import io.faultline.jdk.GuestReport.AttemptSent;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.entity.Kronos;
 import io.faultline.model.PartContext;
@@ -14,25 +17,7 @@ import java.util.Optional;
 /// Collects the request attempts of the clients that a scenario declares, and the SQL transactions
 /// that database servers execute. Both are kept outside the trace, so they do not affect the run's
 /// fingerprint.
-///
-/// A client reports attempts on its standard output, in lines that do not become observations. Each
-/// line consists of [#REPORT], the kind of report, the call number and a text, separated by
-/// [#SEPARATOR]. The constants are inlined, so a client does not need this class.
 public final class RequestLog {
-
-    public static final String SEPARATOR = "\u001F";
-    public static final String REPORT = SEPARATOR + "faultline";
-
-    /// An attempt begins; the text is its host.
-    public static final String SENT = "sent";
-
-    /// The attempt has ended without an effect.
-    public static final String REFUSED = "refused";
-
-    /// The attempt has ended in any other way.
-    public static final String ENDED = "ended";
-
-    private static final int FIELDS = 4;
 
     /// Later transactions are dropped, to bound the memory of a long run.
     private static final int MOST_STATEMENTS = 100_000;
@@ -52,30 +37,23 @@ public final class RequestLog {
         return world.shared(RequestLog.class, RequestLog::new);
     }
 
-    /// Records a line of program output if it is a report, and returns whether it was consumed.
-    public boolean take(String client, String line) {
-        if (!line.startsWith(REPORT)) {
-            return false;
-        }
-        var fields = line.substring(SEPARATOR.length()).split(SEPARATOR, FIELDS);
-        return fields.length == FIELDS && take(client, fields[1], fields[2], fields[3]);
-    }
-
-    private boolean take(String client, String kind, String call, String text) {
+    /// Records the beginning or the end of a client's attempt.
+    public void add(String client, GuestReport.OfAttempt report) {
         var now = new SimTime(Kronos.currentTime());
-        if (kind.equals(SENT)) {
-            pending.put(List.of(client, call), attempts.size());
-            attempts.add(new RequestAttempt(client, call, text, now, Optional.empty()));
-            return true;
+        switch (report) {
+            case AttemptSent(var call, var server) -> {
+                pending.put(List.of(client, call), attempts.size());
+                attempts.add(new RequestAttempt(client, call, server, now, Optional.empty()));
+            }
+            case AttemptEnded(var call, var isRefused, var text) -> {
+                int position = pending.remove(List.of(client, call));
+                var begun = attempts.get(position);
+                var ending = Optional.of(new Ending(now, isRefused, text));
+                attempts.set(
+                        position,
+                        new RequestAttempt(client, call, begun.host(), begun.sent(), ending));
+            }
         }
-        var position = pending.remove(List.of(client, call));
-        if (position != null) {
-            var begun = attempts.get(position);
-            var ending = Optional.of(new Ending(now, kind.equals(REFUSED), text));
-            attempts.set(
-                    position, new RequestAttempt(client, call, begun.host(), begun.sent(), ending));
-        }
-        return position != null;
     }
 
     /// Enables the recording of SQL transactions.

@@ -31,7 +31,7 @@ import java.util.Set;
 @Entity
 abstract class HostedProcess extends Guest {
     private final NetworkStack network;
-    private final OutputObserver printed;
+    private final OutputObserver printed = new OutputObserver();
     private final HostDisks disks;
     private final StartDate startDate;
     private final Lifetime lifetime;
@@ -68,8 +68,6 @@ abstract class HostedProcess extends Guest {
         this.network = NameService.of(world).stack(host());
         this.lifetime = lifetime;
         this.world = world;
-        var requests = RequestLog.of(world);
-        this.printed = new OutputObserver(line -> requests.take(name, line));
         this.disks = HostDisks.of(world);
         this.startDate = StartDate.of(world);
         lifetime.folder.ifPresent(root -> disks.add(lifetime.node.name(), root));
@@ -94,6 +92,10 @@ abstract class HostedProcess extends Guest {
 
     OutputObserver printed() {
         return printed;
+    }
+
+    RequestLog requests() {
+        return RequestLog.of(world);
     }
 
     /// Null before the first start, and for a program without files.

@@ -1,12 +1,15 @@
 package io.faultline.model.runtime;
 
 import io.faultline.jdk.Disk;
+import io.faultline.jdk.GuestReport;
 import io.faultline.jdk.HostFileSystem;
 import io.faultline.jdk.NativeCode;
 import io.faultline.jdk.Platform;
 import io.faultline.jdk.Sockets;
+import io.faultline.kernel.Annotation;
 import io.faultline.kernel.PostedEvent;
 import io.faultline.kernel.Simulation;
+import io.faultline.kernel.Trace;
 import io.faultline.kernel.entity.Kronos;
 import io.faultline.kernel.random.RandomStream;
 import io.faultline.model.Guest;
@@ -48,6 +51,9 @@ public final class NodePlatform implements Platform {
     private final RandomStream order;
     private final LineBuffer sdk =
             new LineBuffer(line -> Kronos.observe(new AntithesisOutput(line)));
+
+    /// The trace index of the line that the latest write completed.
+    private int lastLine = Integer.MAX_VALUE;
 
     /// Creates a platform without a simulated disk.
     ///
@@ -257,7 +263,21 @@ public final class NodePlatform implements Platform {
 
     @Override
     public void print(byte[] text, boolean isError) {
+        lastLine = trace().size();
         observing(() -> printed.accept(text, isError));
+    }
+
+    @Override
+    public void report(GuestReport report) {
+        if (report instanceof GuestReport.OfAttempt attempt && guest instanceof JavaProcess it) {
+            it.requests().add(hostName(), attempt);
+        } else if (lastLine < trace().size()) {
+            new Annotation<>(trace().get(lastLine), report).addTo(trace());
+        }
+    }
+
+    private static Trace trace() {
+        return Simulation.current("a program").trace();
     }
 
     @Override

@@ -5,7 +5,6 @@ import io.faultline.kernel.entity.Entity;
 import io.faultline.kernel.entity.NonEvent;
 import io.faultline.model.World;
 import io.faultline.model.cluster.Upgradable;
-import io.faultline.model.history.RequestLog;
 import io.faultline.model.runtime.disk.FileTree;
 import io.faultline.model.runtime.disk.HostDisks;
 import io.faultline.model.runtime.net.ResolverFiles;
@@ -30,7 +29,6 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
 
     private final NativeSpec spec;
     private final HostDisks disks;
-    private final RequestLog requests;
     private final Path root;
 
     /// The real directory of `/dev/shm`, which is empty at each start.
@@ -58,7 +56,6 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
         this.launch = spec.launch();
         this.spec = spec;
         disks = HostDisks.of(world);
-        requests = RequestLog.of(world);
         root = Path.of(FileTree.canonical(spec.folder().toString()));
         memory = root.resolveSibling("." + root.getFileName()).resolve("shm");
         spec.startDate().ifPresent(startDate()::set);
@@ -79,7 +76,7 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
                                         network(),
                                         start == 1,
                                         action -> platform.after(0, action),
-                                        requests));
+                                        requests()));
         var defaults = new HashMap<>(ResolverFiles.generate(network(), root));
         defaults.putAll(launch.defaults());
         supervisor =

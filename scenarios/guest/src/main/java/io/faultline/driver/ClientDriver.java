@@ -1,5 +1,7 @@
 package io.faultline.driver;
 
+import io.faultline.jdk.GuestReport.Status;
+
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -103,15 +105,14 @@ public final class ClientDriver {
                 connect(settings.below("http"));
                 connect(settings.below("kafka"));
                 mix.prepare(session);
-                StatusLine.READY.print("");
+                ClientSession.announce(Status.READY, "");
                 return;
             } catch (RequestException e) {
                 if (!e.getMessage().equals(reported)) {
                     reported = e.getMessage();
-                    (e.reason() == RequestException.Cause.UNAVAILABLE
-                                    ? StatusLine.WAITING
-                                    : StatusLine.MISCONFIGURED)
-                            .print(e.logText());
+                    boolean isDown = e.reason() == RequestException.Cause.UNAVAILABLE;
+                    var status = isDown ? Status.WAITING : Status.MISCONFIGURED;
+                    ClientSession.announce(status, e.logText());
                 }
             }
         }
@@ -209,13 +210,13 @@ public final class ClientDriver {
             try {
                 read.run(session);
                 if (!hasSucceeded && left.decrementAndGet() == 0) {
-                    StatusLine.DONE.print("");
+                    ClientSession.announce(Status.DONE, "");
                 }
                 hasSucceeded = true;
                 Thread.sleep(settings.duration("verify").dividedBy(FINAL_ROUNDS));
             } catch (RequestException e) {
                 if (!hasSucceeded) {
-                    StatusLine.UNREAD.print(e.logText());
+                    ClientSession.announce(Status.UNREAD, e.logText());
                 }
                 Thread.sleep(RETRY);
             }

@@ -1,6 +1,10 @@
 package io.faultline.driver;
 
-import io.faultline.model.history.RequestLog;
+import io.faultline.jdk.GuestReport;
+import io.faultline.jdk.GuestReport.AttemptEnded;
+import io.faultline.jdk.GuestReport.AttemptSent;
+import io.faultline.jdk.GuestReport.ClientStatus;
+import io.faultline.jdk.GuestReport.Status;
 
 import java.time.Duration;
 import java.util.List;
@@ -55,23 +59,19 @@ final class ClientSession {
         for (int left = endpoint.transport().retries(); true; left--) {
             try {
                 var server = servers.get(Math.floorMod(turn++, servers.size()));
-                report(endpoint, RequestLog.SENT, id, server);
+                report(endpoint, new AttemptSent(id, server));
                 var answer = endpoint.exchange(server, values);
                 var result = decoder.decode(answer.documents());
-                report(endpoint, RequestLog.ENDED, id, answer.account());
+                report(endpoint, new AttemptEnded(id, false, answer.account().replace('\n', ' ')));
                 var verb = endpoint.request().has("save") ? " was assigned " : " returned ";
                 System.out.println(("call " + id + verb + result).stripTrailing());
 
                 return result;
             } catch (RequestException e) {
-                report(
-                        endpoint,
-                        e.isRefused() ? RequestLog.REFUSED : RequestLog.ENDED,
-                        id,
-                        e.getMessage());
+                report(endpoint, new AttemptEnded(id, e.isRefused(), e.getMessage()));
                 isRefused &= e.isRefused();
                 if (e.reason() == RequestException.Cause.UNREADABLE) {
-                    StatusLine.MISREAD.print(e.logText());
+                    announce(Status.MISREAD, e.logText());
                 }
                 if (left == 0 || !isRefused && !endpoint.isRepeatable()) {
                     fail(id, isRefused, e);
@@ -89,16 +89,25 @@ final class ClientSession {
         }
     }
 
-    private static void report(ServiceOperation endpoint, String kind, String call, String text) {
+    private static void report(ServiceOperation endpoint, GuestReport attempt) {
         if (endpoint.reportsAttempts()) {
-            System.out.println(
-                    String.join(
-                            RequestLog.SEPARATOR,
-                            RequestLog.REPORT,
-                            kind,
-                            call,
-                            text.replace('\n', ' ')));
+            attempt.send();
         }
+    }
+
+    /// Prints the client's status for the log, and reports it to the simulator.
+    static void announce(Status status, String reason) {
+        var label =
+                switch (status) {
+                    case WAITING -> "not ready: ";
+                    case MISCONFIGURED -> "not ready, check the settings: ";
+                    case READY -> "ready";
+                    case MISREAD -> "response not understood: ";
+                    case UNREAD -> "final read failed: ";
+                    case DONE -> "final reads complete";
+                };
+        System.out.println(label + reason);
+        new ClientStatus(status, reason).send();
     }
 
     private String begin(String what) {

@@ -22,7 +22,8 @@ final class RequestException extends Exception {
 
     /// @param isRefused whether the request certainly had no effect
     RequestException(Cause reason, String message, boolean isRefused) {
-        super(message.replaceAll("\\s+", " ").strip());
+        // A shortened quotation may end in half of a surrogate pair.
+        super(message.replaceAll("\\s+", " ").replaceAll("\\p{Cs}", "?").strip());
         this.reason = reason;
         this.isRefused = isRefused;
     }

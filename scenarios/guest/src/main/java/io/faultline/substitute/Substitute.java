@@ -1,13 +1,17 @@
 package io.faultline.substitute;
 
+import io.faultline.jdk.GuestReport.RequestUnsupported;
+
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
 /// The Java stand-ins for native services (PostgreSQL, Redis and RocksDB) that run in a simulation.
-/// Defines the lines that each prints at startup and for an unsupported request, which the checks
-/// of a run look for.
+/// Defines the lines that each prints at startup and for an unsupported request.
+///
+/// The RocksDB substitute runs inside a user's program, so each call and field access in
+/// [#announce] and [#refuse] is a preemption point of that program.
 public enum Substitute {
     POSTGRES("PostgreSQL", "H2"),
     REDIS("Redis", "jedis-mock"),
@@ -35,11 +39,11 @@ public enum Substitute {
     }
 
     /// The beginning of every line about an unsupported request.
-    public String refusal() {
+    private String refusal() {
         return "Faultline's substitute for " + original + " does not support ";
     }
 
-    /// Prints that a request is unsupported, which makes the run inconclusive.
+    /// Prints and reports that a request is unsupported, which makes the run inconclusive.
     ///
     /// @param what the missing feature
     /// @param request the statement or command
@@ -47,6 +51,7 @@ public enum Substitute {
     public String refuse(String what, String request) {
         var line = String.join(" ", (refusal() + what + ": " + request).strip().split("\\s+"));
         print(line);
+        new RequestUnsupported(line).send();
         return line;
     }
 

@@ -1,13 +1,14 @@
 package io.faultline.scenario.client;
 
 import io.faultline.driver.IdFormat;
-import io.faultline.driver.StatusLine;
+import io.faultline.jdk.GuestReport.ClientStatus;
+import io.faultline.jdk.GuestReport.Status;
+import io.faultline.kernel.Annotation;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.RemainingKeys;
 import io.faultline.model.Require;
 import io.faultline.model.Setting;
-import io.faultline.model.observation.ProgramObserved.Printed;
 
 import java.time.Duration;
 import java.util.Collections;
@@ -99,13 +100,11 @@ public record Clients(
 
     private Optional<SimTime> readyAt(Trace trace) {
         var waiting = new HashSet<>(names());
-        for (var entry : trace.only(Printed.class)) {
-            if (waiting.contains(entry.actor())
-                    && StatusLine.READY.in(((Printed) entry.what()).line()).isPresent()) {
-                waiting.remove(entry.actor());
-                if (waiting.isEmpty()) {
-                    return Optional.of(entry.time());
-                }
+        for (var report : Annotation.in(trace, ClientStatus.class)) {
+            if (report.value().status() == Status.READY
+                    && waiting.remove(report.entry().actor())
+                    && waiting.isEmpty()) {
+                return Optional.of(report.entry().time());
             }
         }
         return Optional.empty();

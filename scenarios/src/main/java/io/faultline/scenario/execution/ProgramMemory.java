@@ -1,6 +1,7 @@
 package io.faultline.scenario.execution;
 
 import io.faultline.jdk.GuestJvm;
+import io.faultline.kernel.Annotation;
 import io.faultline.kernel.Outcome;
 import io.faultline.kernel.Retelling;
 import io.faultline.kernel.SimTime;
@@ -100,6 +101,9 @@ final class ProgramMemory implements AutoCloseable {
             prefix.add(entry, entry.what());
             end = entry.time();
         }
+        Annotation.in(remains.trace(), Object.class).stream()
+                .filter(it -> it.entry().index() < size)
+                .forEach(it -> it.addTo(prefix.trace()));
         var last = end;
         return RecordCopier.in(
                 RecordCopier.in(remains, "trace", prefix.trace(), "failure", Optional.empty()),

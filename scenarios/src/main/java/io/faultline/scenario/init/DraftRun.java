@@ -1,7 +1,8 @@
 package io.faultline.scenario.init;
 
-import io.faultline.driver.StatusLine;
-import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.jdk.GuestReport.ClientStatus;
+import io.faultline.jdk.GuestReport.Status;
+import io.faultline.kernel.Annotation;
 import io.faultline.report.invariant.history.ClientCall;
 import io.faultline.report.invariant.history.ClientHistory;
 import io.faultline.report.verdict.Answer;
@@ -18,7 +19,6 @@ import io.faultline.scenario.log.HostLogs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -113,12 +113,11 @@ final class DraftRun {
 
     /// The clients that have written an id and found it in their list.
     List<ClientDraft> ready() {
-        var names = new HashSet<String>();
-        for (var entry : run.result().trace().only(Printed.class)) {
-            StatusLine.READY
-                    .in(((Printed) entry.what()).line())
-                    .ifPresent(_ -> names.add(entry.actor()));
-        }
+        var names =
+                Annotation.in(run.result().trace(), ClientStatus.class).stream()
+                        .filter(it -> it.value().status() == Status.READY)
+                        .map(it -> it.entry().actor())
+                        .toList();
         return clients.keySet().stream().filter(names::contains).map(clients::get).toList();
     }
 

@@ -1,9 +1,10 @@
 package io.faultline.scenario.judge;
 
-import io.faultline.driver.StatusLine;
+import io.faultline.jdk.GuestReport.ClientStatus;
+import io.faultline.jdk.GuestReport.Status;
+import io.faultline.kernel.Annotation;
 import io.faultline.kernel.Trace;
 import io.faultline.model.cluster.NodeId;
-import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 import io.faultline.report.invariant.history.ClientCall;
@@ -26,7 +27,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Checks that the test clients that a scenario declares became ready, sent load and read the final
-/// state, using the status lines that they print. Otherwise the run is inconclusive, whatever its
+/// state, using the statuses that they report. Otherwise the run is inconclusive, whatever its
 /// other checks report.
 final class DeclaredClientCheck {
 
@@ -35,7 +36,7 @@ final class DeclaredClientCheck {
     private final ClientHistory history;
 
     // Both are looked up, never iterated.
-    private final Map<String, Map<StatusLine, Trace.Entry>> lastLines = new HashMap<>();
+    private final Map<String, Map<Status, Annotation<ClientStatus>>> latest = new HashMap<>();
     private final Map<String, Trace.Entry> exits = new HashMap<>();
 
     /// @param restarts whether a host restarts its program when it exits
@@ -44,18 +45,15 @@ final class DeclaredClientCheck {
         this.clients = clients;
         this.restarts = restarts;
         this.history = history;
-        clients.names().forEach(name -> lastLines.put(name, new EnumMap<>(StatusLine.class)));
-        for (var entry : trace.only(Printed.class, ProgramStarted.class, ProgramExited.class)) {
-            switch (entry.what()) {
-                case ProgramStarted _ -> exits.remove(entry.actor());
-                case ProgramExited _ -> exits.put(entry.actor(), entry);
-                case Printed(var line, _) when lastLines.containsKey(entry.actor()) -> {
-                    for (var status : StatusLine.values()) {
-                        status.in(line)
-                                .ifPresent(_ -> lastLines.get(entry.actor()).put(status, entry));
-                    }
-                }
-                default -> {}
+        clients.names().forEach(name -> latest.put(name, new EnumMap<>(Status.class)));
+        for (var report : Annotation.in(trace, ClientStatus.class)) {
+            latest.get(report.entry().actor()).put(report.value().status(), report);
+        }
+        for (var entry : trace.only(ProgramStarted.class, ProgramExited.class)) {
+            if (entry.what() instanceof ProgramExited) {
+                exits.put(entry.actor(), entry);
+            } else {
+                exits.remove(entry.actor());
             }
         }
     }
@@ -64,17 +62,17 @@ final class DeclaredClientCheck {
     ///
     /// @param isComplete whether the run reached its end
     List<Judgement> judge(boolean isComplete) {
-        return lacking(StatusLine.READY)
+        return lacking(Status.READY)
                 .map(this::notReady)
                 .or(this::misread)
                 .or(() ->
-                        lacking(StatusLine.DONE)
+                        lacking(Status.DONE)
                                 .filter(_ -> isComplete)
                                 .map(name ->
                                         open(
                                                 CheckKind.FINAL_READ,
                                                 name,
-                                                StatusLine.UNREAD,
+                                                Status.UNREAD,
                                                 "; if the service is only slow to recover, raise"
                                                         + " phases.quiet")))
                 .or(() -> withoutLoad().filter(_ -> isComplete))
@@ -84,27 +82,27 @@ final class DeclaredClientCheck {
 
     /// Waiting longer helps only if the last failure was that of an unavailable service.
     private Judgement notReady(String client) {
-        return last(client, StatusLine.MISCONFIGURED) > last(client, StatusLine.WAITING)
-                ? open(CheckKind.CLIENTS_READY, client, StatusLine.MISCONFIGURED, "")
+        return last(client, Status.MISCONFIGURED) > last(client, Status.WAITING)
+                ? open(CheckKind.CLIENTS_READY, client, Status.MISCONFIGURED, "")
                 : open(
                         CheckKind.CLIENTS_READY,
                         client,
-                        StatusLine.WAITING,
+                        Status.WAITING,
                         "; if the service is only slow, raise clients.readyWithin");
     }
 
     /// A response that was not understood may have hidden an anomaly.
     private Optional<Judgement> misread() {
         return clients.names().stream()
-                .filter(name -> last(name, StatusLine.MISREAD) > last(name, StatusLine.READY))
+                .filter(name -> last(name, Status.MISREAD) > last(name, Status.READY))
                 .findFirst()
-                .map(name -> open(CheckKind.RESPONSES_UNDERSTOOD, name, StatusLine.MISREAD, ""));
+                .map(name -> open(CheckKind.RESPONSES_UNDERSTOOD, name, Status.MISREAD, ""));
     }
 
-    /// The trace index of a client's last line of a kind; -1 if there is none.
-    private int last(String client, StatusLine status) {
-        return Optional.ofNullable(lastLines.get(client).get(status))
-                .map(Trace.Entry::index)
+    /// The trace index of a client's last report of a status; -1 if there is none.
+    private int last(String client, Status status) {
+        return Optional.ofNullable(latest.get(client).get(status))
+                .map(it -> it.entry().index())
                 .orElse(-1);
     }
 
@@ -129,20 +127,20 @@ final class DeclaredClientCheck {
     }
 
     private boolean isAfterWarmup(ClientCall call) {
-        var ready = lastLines.getOrDefault(call.client(), Map.of()).get(StatusLine.READY);
-        return ready != null && call.begin() > ready.index();
+        var ready = latest.getOrDefault(call.client(), Map.of()).get(Status.READY);
+        return ready != null && call.begin() > ready.entry().index();
     }
 
-    private Optional<String> lacking(StatusLine status) {
+    private Optional<String> lacking(Status status) {
         return clients.names().stream()
-                .filter(name -> !lastLines.get(name).containsKey(status))
+                .filter(name -> !latest.get(name).containsKey(status))
                 .findFirst();
     }
 
-    private Judgement open(CheckKind check, String client, StatusLine failure, String remedy) {
-        var last = Optional.ofNullable(lastLines.get(client).get(failure));
+    private Judgement open(CheckKind check, String client, Status failure, String remedy) {
+        var last = Optional.ofNullable(latest.get(client).get(failure));
         var reason =
-                last.flatMap(entry -> failure.in(((Printed) entry.what()).line()))
+                last.map(it -> it.value().reason())
                         .orElse("it was down, or still waiting for a response");
         var exited = exited(client);
         return new Judgement(
@@ -155,7 +153,7 @@ final class DeclaredClientCheck {
                                 + (exited.isEmpty()
                                         ? remedy
                                         : "; " + exited + restartAdvice(client)),
-                        last.map(entry -> OptionalInt.of(entry.index()))
+                        last.map(it -> OptionalInt.of(it.entry().index()))
                                 .orElse(OptionalInt.empty()))
                 .about(
                         Stream.concat(

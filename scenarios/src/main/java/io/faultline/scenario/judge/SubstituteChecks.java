@@ -1,7 +1,9 @@
 package io.faultline.scenario.judge;
 
+import io.faultline.jdk.GuestReport.RequestUnsupported;
+import io.faultline.jdk.GuestReport.SubstituteStarted;
+import io.faultline.kernel.Annotation;
 import io.faultline.kernel.Trace;
-import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
@@ -25,7 +27,8 @@ public final class SubstituteChecks {
     private SubstituteChecks() {}
 
     /// A substitute on a host, and the first request that it refused.
-    private record Use(String host, Substitute substitute, Optional<Trace.Entry> refusal) {}
+    private record Use(
+            String host, Substitute substitute, Optional<Annotation<RequestUnsupported>> refusal) {}
 
     /// Returns an inconclusive result for each substitute that refused a request.
     public static List<Judgement> of(Trace trace) {
@@ -48,22 +51,13 @@ public final class SubstituteChecks {
     }
 
     private static Collection<Use> uses(Trace trace) {
+        var refusals = Annotation.in(trace, RequestUnsupported.class);
         var uses = new LinkedHashMap<String, Use>();
-        var substitutes = Substitute.values();
-        for (var entry : trace.only(Printed.class)) {
-            var line = ((Printed) entry.what()).line();
-            for (int i = 0; line.startsWith("Faultline") && i < substitutes.length; i++) {
-                var known = uses.get(entry.actor());
-                if (known == null && line.equals(substitutes[i].banner())) {
-                    uses.put(
-                            entry.actor(),
-                            new Use(entry.actor(), substitutes[i], Optional.empty()));
-                } else if (known != null
-                        && known.refusal.isEmpty()
-                        && line.startsWith(substitutes[i].refusal())) {
-                    uses.put(known.host, new Use(known.host, known.substitute, Optional.of(entry)));
-                }
-            }
+        for (var start : Annotation.in(trace, SubstituteStarted.class)) {
+            var host = start.entry().actor();
+            var substitute = Substitute.valueOf(start.value().substitute());
+            var refusal = refusals.stream().filter(it -> it.entry().actor().equals(host));
+            uses.putIfAbsent(host, new Use(host, substitute, refusal.findFirst()));
         }
         return uses.values();
     }
@@ -74,7 +68,7 @@ public final class SubstituteChecks {
                 .map(check -> new Limitation(check, trace.get(check.witness().getAsInt()).time()));
     }
 
-    private static Judgement unsupported(Use use, Trace.Entry refusal) {
+    private static Judgement unsupported(Use use, Annotation<RequestUnsupported> refusal) {
         var kind =
                 use.substitute == Substitute.ROCKSDB
                         ? CheckKind.SUPPORTED_ROCKSDB_CALLS
@@ -83,7 +77,7 @@ public final class SubstituteChecks {
                 kind.of(use.host),
                 Concern.COMPLETION,
                 Answer.INCONCLUSIVE,
-                ((Printed) refusal.what()).line() + " (a limitation of Faultline)",
-                OptionalInt.of(refusal.index()));
+                refusal.value().message() + " (a limitation of Faultline)",
+                OptionalInt.of(refusal.entry().index()));
     }
 }

@@ -1,5 +1,6 @@
 package io.faultline.scenario.worker;
 
+import io.faultline.kernel.Annotation;
 import io.faultline.kernel.Observation;
 import io.faultline.kernel.Retelling;
 import io.faultline.kernel.SimTime;
@@ -186,6 +187,7 @@ final class WorkerSerialization {
                 out.writeLong(entry.time().nanos());
                 out.writeInt(entry.cause());
             }
+            out.writeObject(Annotation.in(trace, Object.class).toArray());
         }
 
         @Serial
@@ -204,6 +206,9 @@ final class WorkerSerialization {
                 retold.add(new Trace.Entry(i, time, actor, what, in.readInt()), what);
             }
             trace = retold.trace();
+            for (var annotation : (Object[]) in.readObject()) {
+                ((Annotation<?>) annotation).addTo(trace);
+            }
         }
 
         @Override

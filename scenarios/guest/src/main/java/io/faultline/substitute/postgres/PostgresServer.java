@@ -1,5 +1,6 @@
 package io.faultline.substitute.postgres;
 
+import io.faultline.jdk.GuestReport.SubstituteStarted;
 import io.faultline.substitute.Substitute;
 
 import java.io.IOException;
@@ -33,6 +34,7 @@ public final class PostgresServer {
         try (var listener =
                 new ServerSocket(Integer.parseInt(arguments[0]), 2 * MAX_CONNECTIONS, address)) {
             System.out.println(Substitute.POSTGRES.banner());
+            new SubstituteStarted(Substitute.POSTGRES.name()).send();
             System.out.println("accepting connections on port " + listener.getLocalPort());
             for (int id = 1; !listener.isClosed(); id++) {
                 new Thread(new WireConnection(server, listener.accept(), id), "backend-" + id)

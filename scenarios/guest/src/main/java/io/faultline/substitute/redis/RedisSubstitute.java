@@ -4,6 +4,7 @@ import com.github.fppt.jedismock.RedisClient;
 import com.github.fppt.jedismock.RedisServer;
 import com.github.fppt.jedismock.server.ServiceOptions;
 
+import io.faultline.jdk.GuestReport.SubstituteStarted;
 import io.faultline.substitute.Substitute;
 
 import java.io.ByteArrayInputStream;
@@ -39,6 +40,7 @@ public final class RedisSubstitute {
             Executors.newSingleThreadScheduledExecutor()
                     .scheduleWithFixedDelay(filter::tick, 1, 1, TimeUnit.SECONDS);
             System.out.println(Substitute.REDIS.banner());
+            new SubstituteStarted(Substitute.REDIS.name()).send();
             System.out.println("accepting connections on port " + listener.getLocalPort());
             for (int id = 1; !listener.isClosed(); id++) {
                 var socket = listener.accept();

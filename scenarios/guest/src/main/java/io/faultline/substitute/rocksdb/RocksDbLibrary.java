@@ -1,5 +1,6 @@
 package io.faultline.substitute.rocksdb;
 
+import io.faultline.jdk.GuestReport.SubstituteStarted;
 import io.faultline.substitute.Substitute;
 
 import java.util.Arrays;
@@ -10,6 +11,7 @@ public final class RocksDbLibrary {
 
     static {
         Substitute.ROCKSDB.announce();
+        new SubstituteStarted(Substitute.ROCKSDB.name()).send();
     }
 
     private RocksDbLibrary() {}

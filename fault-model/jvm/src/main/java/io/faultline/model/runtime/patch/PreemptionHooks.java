@@ -24,12 +24,14 @@ import java.util.stream.Stream;
 /// `PreemptionPoints` and `SpuriousWakeUps` in `io.faultline.jdk`.
 ///
 /// A `synchronized` method holds its monitor before its first instruction, and a caller cannot tell
-/// whether a method is one. So every call is a point, unless its target only computes a value.
+/// whether a method is one. So every call is a point, unless its target only computes a value or
+/// sends a report to the simulator.
 final class PreemptionHooks implements CodeTransform {
 
     static final ClassDesc POINTS = ClassDesc.of("io.faultline.jdk.PreemptionPoints");
 
     private static final String PACING = "io/faultline/client/Pacing";
+    private static final String REPORTS = "io/faultline/jdk/GuestReport";
     private static final ClassDesc WAKE_UPS = ClassDesc.of("io.faultline.jdk.SpuriousWakeUps");
     private static final MethodTypeDesc BEFORE =
             MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_int);
@@ -96,6 +98,7 @@ final class PreemptionHooks implements CodeTransform {
             case MonitorInstruction monitor -> monitor.opcode() == Opcode.MONITORENTER;
             case InvokeInstruction call ->
                     !call.name().equalsString(ConstantDescs.INIT_NAME)
+                            && !call.owner().asInternalName().startsWith(REPORTS)
                             && !VALUE_CLASSES.contains(call.owner().asInternalName());
             default -> false;
         };

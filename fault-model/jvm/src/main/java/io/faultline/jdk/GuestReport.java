@@ -1,0 +1,56 @@
+package io.faultline.jdk;
+
+/// A message to the simulator from one of Faultline's own programs: a declared client or a
+/// substitute. Sending it takes no virtual time and is no event, so it does not change the run.
+/// Unless it is [about an attempt][OfAttempt], it annotates the line that was just printed.
+///
+/// The records are in this package because programs and the simulator share only the JDK's classes.
+public sealed interface GuestReport {
+
+    /// Sends this report from a thread of a program. Outside a simulation it does nothing.
+    default void send() {
+        var jvm = GuestJvm.here();
+        if (jvm != null) {
+            jvm.outside(() -> {
+                jvm.platform().report(this);
+                return null;
+            });
+        }
+    }
+
+    /// A report on one request of a client's call.
+    sealed interface OfAttempt extends GuestReport {}
+
+    /// The progress of a declared client.
+    ///
+    /// @param reason why a request failed; empty for [Status#READY] and [Status#DONE]
+    record ClientStatus(Status status, String reason) implements GuestReport {}
+
+    enum Status {
+        /// The service is not available yet.
+        WAITING,
+        /// The service rejected the first request, so waiting will not help.
+        MISCONFIGURED,
+        /// The service works.
+        READY,
+        /// A response was not understood.
+        MISREAD,
+        /// A final read failed.
+        UNREAD,
+        /// All final reads have succeeded.
+        DONE
+    }
+
+    /// @param substitute the name of its constant in `io.faultline.substitute.Substitute`
+    record SubstituteStarted(String substitute) implements GuestReport {}
+
+    /// A substitute has refused a request that it does not support.
+    record RequestUnsupported(String message) implements GuestReport {}
+
+    /// @param call the number that the client gave the call
+    record AttemptSent(String call, String server) implements OfAttempt {}
+
+    /// @param isRefused whether the attempt certainly had no effect
+    /// @param text a human-readable description of the request and its status or error
+    record AttemptEnded(String call, boolean isRefused, String text) implements OfAttempt {}
+}

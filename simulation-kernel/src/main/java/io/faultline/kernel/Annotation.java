@@ -1,0 +1,21 @@
+package io.faultline.kernel;
+
+import java.util.List;
+
+/// A value attached to an entry of a [Trace]. It is not an observation: it has no index, reaches no
+/// listener and is not part of the fingerprint. This type is not part of the supported API.
+public record Annotation<T>(Trace.Entry entry, T value) {
+
+    /// The annotations of a trace whose values are of a type, in the order of their entries.
+    public static <T> List<Annotation<T>> in(Trace trace, Class<T> type) {
+        return trace.annotations.entrySet().stream()
+                .filter(it -> type.isInstance(it.getValue()))
+                .map(it -> new Annotation<>(trace.get(it.getKey()), type.cast(it.getValue())))
+                .toList();
+    }
+
+    /// Attaches the value to the entry with the same index, and replaces any earlier value.
+    public void addTo(Trace trace) {
+        trace.annotations.put(entry.index(), value);
+    }
+}
