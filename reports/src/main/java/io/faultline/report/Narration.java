@@ -10,6 +10,7 @@ import io.faultline.model.observation.Sentence;
 import io.faultline.model.observation.Sentence.Topic;
 import io.faultline.report.course.Aside;
 import io.faultline.report.text.Printable;
+import io.faultline.report.text.SentenceTemplate;
 import io.faultline.report.verdict.Assertion;
 
 import java.util.Optional;
@@ -39,7 +40,10 @@ public record Narration(Topic topic, Supplier<String> sentence) {
                     Optional.empty();
             case Printed printed -> Optional.of(other(printed));
             case OwnObservation own -> Optional.of(other(own));
-            case Observed observed -> SentenceTemplate.of(observed);
+            case Observed observed ->
+                    SentenceTemplate.of(observed.getClass())
+                            .filter(it -> it.describes(observed))
+                            .map(it -> new Narration(it.topic(), () -> it.write(observed)));
             default -> Optional.of(other(observation));
         };
     }

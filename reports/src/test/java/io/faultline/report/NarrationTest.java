@@ -10,6 +10,7 @@ import io.faultline.model.observation.Observed.FaultHealed;
 import io.faultline.model.observation.Observed.OwnObservation;
 import io.faultline.model.observation.Observed.RoundBroken;
 import io.faultline.model.observation.ReplicaObserved.KeyRead;
+import io.faultline.report.text.SentenceTemplate;
 
 import org.junit.jupiter.api.Test;
 

@@ -28,11 +28,11 @@ public final class Kills {
                 .map(_ -> sentence(node));
     }
 
-    public static String sentence(NodeId node) {
+    static String sentence(NodeId node) {
         return "the process on " + node.name() + " is killed";
     }
 
-    public static boolean isKill(FaultInjected fault) {
+    static boolean isKill(FaultInjected fault) {
         return fault.kind().equals(Kind.name(Kill.class));
     }
 }

@@ -3,6 +3,8 @@ package io.faultline.report.program;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.observation.DiskObserved.FileCallStalled;
+import io.faultline.model.observation.Observed.FaultHealed;
+import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.Observed.NodeCrashed;
 import io.faultline.model.observation.Observed.NodePaused;
 import io.faultline.model.observation.Observed.NodeRestarted;
@@ -44,7 +46,7 @@ record LogLine(int entry, SimTime time, String host, LogLevel level, Source sour
         return excerpt.withText(LogMessage.of(excerpt.text()));
     }
 
-    /// The host on which something was observed.
+    /// The host on which something was observed; empty for a fault.
     static String host(Trace.Entry entry) {
         return switch (entry.what()) {
             case NodeCrashed(var node) -> node.name();
@@ -57,6 +59,7 @@ record LogLine(int entry, SimTime time, String host, LogLevel level, Source sour
             case ConnectionDisrupted hit -> hit.node().name();
             case ConnectionFailed failed -> failed.node().name();
             case FileCallStalled stalled -> stalled.node().name();
+            case FaultInjected _, FaultHealed _ -> "";
             default -> entry.actor();
         };
     }

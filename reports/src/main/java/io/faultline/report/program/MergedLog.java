@@ -1,5 +1,10 @@
 package io.faultline.report.program;
 
+import static io.faultline.report.program.LogLevel.ERROR;
+import static io.faultline.report.program.LogLevel.INFO;
+import static io.faultline.report.program.LogLevel.WARN;
+
+import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
 import io.faultline.model.observation.DiskObserved.FileCallStalled;
 import io.faultline.model.observation.Observed.FaultHealed;
@@ -32,162 +37,195 @@ import io.faultline.model.observation.SocketObserved.AddressChanged;
 import io.faultline.model.observation.SocketObserved.ConnectionDisrupted;
 import io.faultline.model.observation.SocketObserved.ConnectionFailed;
 import io.faultline.report.course.InjectionId;
+import io.faultline.report.program.HostLine.Origin;
 import io.faultline.report.program.LogClassifier.Part;
 import io.faultline.report.program.LogLine.Source;
 import io.faultline.report.text.Printable;
+import io.faultline.report.text.SentenceTemplate;
 import io.faultline.report.verdict.Assertion;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Streams the merged log of a run from its trace: the output of all programs, interleaved in time
-/// order with events such as faults, crashes and failed connections. No lines are retained.
-final class MergedLog {
+/// Streams the merged log of a run: the output of all programs, interleaved in time order with
+/// events such as faults, crashes and restarts. It selects the entries of the trace and assigns
+/// each to a host, for `hosts/merged.log`, `faultline logs` and reports. No lines are retained.
+public final class MergedLog {
 
-    /// The start of the line for a failed connection.
+    /// The kinds of observation that produce a line.
+    public static final List<Class<? extends Record>> KINDS =
+            List.of(
+                    Printed.class,
+                    ProgramStarted.class,
+                    ProgramExited.class,
+                    NodeCrashed.class,
+                    NodeStopped.class,
+                    NodePaused.class,
+                    NodeResumed.class,
+                    NodeWiped.class,
+                    AddressChanged.class,
+                    ConnectionDisrupted.class,
+                    FaultInjected.class,
+                    FaultHealed.class);
+
+    /// The start of a report's line for a failed connection.
     static final String CONNECTION = "connection with ";
 
     static final String RESTARTED = "restarted";
 
-    private final ProgramRun run;
-    private final LogClassifier classifier = new LogClassifier();
-    private final Map<InjectionId, InjectedFault> faults =
-            new HashMap<>(); // looked up, never iterated
+    private final Consumer<HostLine> reader;
+    private final Map<String, Integer> starts = new HashMap<>(); // looked up, never iterated
 
-    private MergedLog(ProgramRun run) {
-        this.run = run;
+    /// When the latest fault was injected, if it was a kill. Stored events do not record their
+    /// causes, so a crash at the same instant is attributed to the kill.
+    private Optional<SimTime> killed = Optional.empty();
+
+    public MergedLog(Consumer<HostLine> reader) {
+        this.reader = reader;
     }
 
+    /// Reads the log as text.
+    public static void read(Trace trace, Consumer<HostLine> reader) {
+        trace.only(KINDS).forEach(new MergedLog(reader)::add);
+    }
+
+    /// Reads the log for a report, which also shows all other observations of programs, such as
+    /// opened ports and stalled threads.
     static void read(ProgramRun run, Consumer<LogLine> reader) {
-        var log = new MergedLog(run);
-        for (var entry :
-                run.trace()
-                        .only(
-                                ProgramObserved.class,
-                                FaultInjected.class,
-                                FaultHealed.class,
-                                NodeCrashed.class,
-                                NodeStopped.class,
-                                NodePaused.class,
-                                NodeResumed.class,
-                                NodeWiped.class,
-                                AddressChanged.class,
-                                FileCallStalled.class,
-                                ConnectionDisrupted.class,
-                                ConnectionFailed.class)) {
-            reader.accept(log.line(entry));
+        var kinds = new ArrayList<Class<?>>(KINDS);
+        kinds.addAll(List.of(ProgramObserved.class, FileCallStalled.class, ConnectionFailed.class));
+        var lines = new ReportLines(run);
+        run.trace().only(kinds).forEach(entry -> reader.accept(lines.line(entry)));
+    }
+
+    /// @param entry an observation of one of the [#KINDS]
+    public void add(Trace.Entry entry) {
+        var time = entry.time();
+        var what = entry.what();
+        var host = Printable.of(LogLine.host(entry));
+        if (what instanceof ProgramStarted(int start)) {
+            starts.put(host, start);
+        }
+        if (what instanceof FaultInjected fault) {
+            killed = Optional.of(time).filter(_ -> Kills.isKill(fault));
+        }
+        if (what instanceof Printed(var line, var isError)) {
+            int start = starts.computeIfAbsent(host, _ -> 1);
+            var origin = isError ? Origin.STDERR : Origin.STDOUT;
+            reader.accept(new HostLine(time, host, start, origin, Printable.of(line)));
+        } else {
+            var text =
+                    what instanceof NodeCrashed(var node) && killed.equals(Optional.of(time))
+                            ? Kills.sentence(node)
+                            : Printable.of(
+                                    SentenceTemplate.of(what.getClass()).orElseThrow().write(what));
+            reader.accept(
+                    new HostLine(time, host, starts.getOrDefault(host, 0), Origin.EVENT, text));
         }
     }
 
-    private LogLine line(Trace.Entry entry) {
-        return switch (entry.what()) {
-            case Printed(var line, _) -> output(entry, line);
-            case AntithesisOutput(var line) -> output(entry, line);
-            case FaultInjected it -> {
-                var fault = run.faults().get(faults.size());
-                faults.put(InjectionId.of(it), fault);
-                yield fault(entry, fault.name() + " begins: " + fault.summary());
-            }
-            case FaultHealed it -> {
-                var fault = faults.get(InjectionId.of(it));
-                yield fault(entry, fault.name() + " ends: " + fault.summary());
-            }
-            case ProgramObserved it -> program(entry, it);
-            case ConnectionFailed it -> event(entry, LogLevel.WARN, describe(it));
-            case ConnectionDisrupted it -> event(entry, LogLevel.INFO, describe(it));
-            case AddressChanged it -> event(entry, LogLevel.INFO, "new address " + it.address());
-            case FileCallStalled it ->
-                    event(
-                            entry,
-                            LogLevel.INFO,
-                            "stalled before the %s of %s".formatted(it.call(), it.file()));
-            case NodeCrashed _ -> event(entry, LogLevel.INFO, crash(entry));
-            case NodeStopped _ -> event(entry, LogLevel.INFO, "stopped");
-            case NodePaused _ -> event(entry, LogLevel.INFO, "paused");
-            case NodeResumed _ -> event(entry, LogLevel.INFO, "resumed");
-            case NodeWiped _ -> event(entry, LogLevel.INFO, "disk wiped");
-            default -> throw new IllegalArgumentException(entry + " is not a log line");
-        };
-    }
+    /// Words the entries for a report, with levels and with what is known only from the whole run.
+    private static final class ReportLines {
+        private final ProgramRun run;
+        private final LogClassifier classifier = new LogClassifier();
+        private final Map<InjectionId, InjectedFault> faults =
+                new HashMap<>(); // looked up, never iterated
 
-    private LogLine output(Trace.Entry entry, String raw) {
-        // A colour code would otherwise be part of the next word, and hide a value.
-        var line = raw.indexOf('\u001b') < 0 ? raw : Printable.of(raw);
-        var host = entry.actor();
-        var classified = classifier.classify(entry.time(), host, line);
-        return new LogLine(
-                entry.index(),
-                entry.time(),
-                host,
-                classified.level(),
-                classified.part() == Part.MESSAGE ? Source.OUTPUT : Source.CONTINUATION,
-                Assertion.in(line).map(Object::toString).orElse(line));
-    }
+        ReportLines(ProgramRun run) {
+            this.run = run;
+        }
 
-    private String crash(Trace.Entry entry) {
-        return HostState.after(entry, run).description()
-                + run.diskLosses().stream()
-                        .filter(it ->
-                                it.time().equals(entry.time())
-                                        && it.host().equals(LogLine.host(entry)))
-                        .findFirst()
-                        .map(loss -> "; " + DiscardedWrites.summary(loss))
-                        .orElse("");
+        LogLine line(Trace.Entry entry) {
+            return switch (entry.what()) {
+                case Printed(var line, _) -> output(entry, line);
+                case AntithesisOutput(var line) -> output(entry, line);
+                case FaultInjected it -> {
+                    var fault = run.faults().get(faults.size());
+                    faults.put(InjectionId.of(it), fault);
+                    yield event(entry, INFO, fault.name() + " begins: " + fault.summary());
+                }
+                case FaultHealed it -> {
+                    var fault = faults.get(InjectionId.of(it));
+                    yield event(entry, INFO, fault.name() + " ends: " + fault.summary());
+                }
+                case ProgramObserved it -> program(entry, it);
+                case ConnectionFailed it -> event(entry, WARN, describe(it));
+                case ConnectionDisrupted it -> event(entry, INFO, describe(it));
+                case AddressChanged it -> event(entry, INFO, "new address " + it.address());
+                case FileCallStalled(_, var call, var file) ->
+                        event(entry, INFO, "stalled before the " + call + " of " + file);
+                case NodeCrashed _ -> event(entry, INFO, crash(entry));
+                case NodeStopped _ -> event(entry, INFO, "stopped");
+                case NodePaused _ -> event(entry, INFO, "paused");
+                case NodeResumed _ -> event(entry, INFO, "resumed");
+                case NodeWiped _ -> event(entry, INFO, "disk wiped");
+                default -> throw new IllegalArgumentException(entry + " is not a log line");
+            };
+        }
+
+        private LogLine output(Trace.Entry entry, String raw) {
+            // A colour code would otherwise be part of the next word, and hide a value.
+            var line = raw.indexOf('\u001b') < 0 ? raw : Printable.of(raw);
+            var host = entry.actor();
+            var classified = classifier.classify(entry.time(), host, line);
+            return new LogLine(
+                    entry.index(),
+                    entry.time(),
+                    host,
+                    classified.level(),
+                    classified.part() == Part.MESSAGE ? Source.OUTPUT : Source.CONTINUATION,
+                    Assertion.in(line).map(Object::toString).orElse(line));
+        }
+
+        private String crash(Trace.Entry entry) {
+            return HostState.after(entry, run).description()
+                    + run.diskLosses().stream()
+                            .filter(it ->
+                                    it.time().equals(entry.time())
+                                            && it.host().equals(LogLine.host(entry)))
+                            .findFirst()
+                            .map(loss -> "; " + DiscardedWrites.summary(loss))
+                            .orElse("");
+        }
     }
 
     private static LogLine program(Trace.Entry entry, ProgramObserved what) {
         return switch (what) {
             case ProgramStarted(int start) ->
-                    event(entry, LogLevel.INFO, start == 1 ? "started" : RESTARTED);
+                    event(entry, INFO, start == 1 ? "started" : RESTARTED);
             case ProgramExited(int code) ->
-                    event(
-                            entry,
-                            code == 0 ? LogLevel.INFO : LogLevel.ERROR,
-                            "exited with code " + code);
-            case PortOpened(int port) -> event(entry, LogLevel.INFO, "listening on port " + port);
-            case PortClosed(int port) -> event(entry, LogLevel.INFO, "closed port " + port);
+                    event(entry, code == 0 ? INFO : ERROR, "exited with code " + code);
+            case PortOpened(int port) -> event(entry, INFO, "listening on port " + port);
+            case PortClosed(int port) -> event(entry, INFO, "closed port " + port);
             case ThreadStuck(var thread, var why) ->
-                    event(entry, LogLevel.WARN, "stalled: thread '" + thread + "' " + why);
+                    event(entry, WARN, "stalled: thread '" + thread + "' " + why);
             case ThreadFreed(var thread) ->
-                    event(entry, LogLevel.INFO, "thread '" + thread + "' is no longer stalled");
-            case UncaughtException(var thread, var exception, _) ->
-                    event(
-                            entry,
-                            LogLevel.ERROR,
-                            "uncaught exception in thread '" + thread + "': " + exception);
-            case AssertionFailed(var thread, var exception, _) ->
-                    event(
-                            entry,
-                            LogLevel.ERROR,
-                            "assertion failed in thread '" + thread + "': " + exception);
-            case SpuriousWakeup(var thread, var location) ->
-                    event(
-                            entry,
-                            LogLevel.INFO,
-                            "spurious wake-up of thread '" + thread + "' at " + location);
+                    event(entry, INFO, "thread '" + thread + "' is no longer stalled");
+            case UncaughtException(var name, var thrown, _) ->
+                    event(entry, ERROR, "uncaught exception in thread '" + name + "': " + thrown);
+            case AssertionFailed(var name, var thrown, _) ->
+                    event(entry, ERROR, "assertion failed in thread '" + name + "': " + thrown);
+            case SpuriousWakeup(var name, var location) ->
+                    event(entry, INFO, "spurious wake-up of thread '" + name + "' at " + location);
             case ThreadDeadlock(var threads, _) ->
-                    event(entry, LogLevel.ERROR, "deadlock between threads " + threads);
+                    event(entry, ERROR, "deadlock between threads " + threads);
             case ProgramHung(var why) ->
-                    event(entry, LogLevel.WARN, "hung: no thread can run again, and " + why);
-            case AgentStarted(var name) -> event(entry, LogLevel.INFO, "started the agent " + name);
+                    event(entry, WARN, "hung: no thread can run again, and " + why);
+            case AgentStarted(var name) -> event(entry, INFO, "started the agent " + name);
             case SubprocessExited(var command, int code) ->
-                    event(
-                            entry,
-                            LogLevel.INFO,
-                            "subprocess '" + command + "' exited with code " + code);
+                    event(entry, INFO, "subprocess '" + command + "' exited with code " + code);
             case SubprocessNotFound(var command) ->
-                    event(entry, LogLevel.WARN, "subprocess '" + command + "': command not found");
-            case UnsupportedFeature(var reason, _) -> event(entry, LogLevel.ERROR, reason);
-            case NativeCodeUsed(var name, boolean simulated) ->
-                    event(
-                            entry,
-                            LogLevel.INFO,
-                            (simulated
-                                            ? "called the simulated C function "
-                                            : "loaded the JNI library ")
-                                    + name);
-            default -> event(entry, LogLevel.INFO, what.toString());
+                    event(entry, WARN, "subprocess '" + command + "': command not found");
+            case UnsupportedFeature(var reason, _) -> event(entry, ERROR, reason);
+            case NativeCodeUsed(var name, boolean simulated) when simulated ->
+                    event(entry, INFO, "called the simulated C function " + name);
+            case NativeCodeUsed(var name, _) ->
+                    event(entry, INFO, "loaded the JNI library " + name);
+            default -> event(entry, INFO, what.toString());
         };
     }
 
@@ -213,9 +251,5 @@ final class MergedLog {
     private static LogLine event(Trace.Entry entry, LogLevel level, String text) {
         return new LogLine(
                 entry.index(), entry.time(), LogLine.host(entry), level, Source.EVENT, text);
-    }
-
-    private static LogLine fault(Trace.Entry entry, String text) {
-        return new LogLine(entry.index(), entry.time(), "", LogLevel.INFO, Source.EVENT, text);
     }
 }

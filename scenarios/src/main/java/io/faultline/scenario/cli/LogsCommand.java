@@ -1,18 +1,18 @@
 package io.faultline.scenario.cli;
 
 import io.faultline.kernel.SimTime;
+import io.faultline.report.program.HostLine;
+import io.faultline.report.program.HostLine.Origin;
 import io.faultline.report.program.LogClassifier;
 import io.faultline.report.program.LogClassifier.Classification;
 import io.faultline.report.program.LogClassifier.Part;
 import io.faultline.report.program.LogLevel;
+import io.faultline.report.program.MergedLog;
 import io.faultline.report.text.Printable;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.execution.Inspection;
 import io.faultline.scenario.format.Names;
 import io.faultline.scenario.log.FoldedLog;
-import io.faultline.scenario.log.HostLine;
-import io.faultline.scenario.log.HostLine.Origin;
-import io.faultline.scenario.log.HostLines;
 import io.faultline.scenario.log.RecordedLog;
 
 import picocli.CommandLine.Command;
@@ -165,7 +165,7 @@ final class LogsCommand implements Callable<Integer> {
         if (meant.isLost(run.result(), err)) {
             return Exit.NOT_REPEATABLE;
         }
-        HostLines.read(run.result().trace(), this::read);
+        MergedLog.read(run.result().trace(), this::read);
         folded.flush();
         var end = run.result().outcome().clock();
         if (end.isBefore(meant.scenario().asRun(run.result().trace()).phases().end())) {

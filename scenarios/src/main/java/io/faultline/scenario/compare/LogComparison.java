@@ -4,9 +4,9 @@ import io.faultline.kernel.SimTime;
 import io.faultline.report.CampaignHtml;
 import io.faultline.report.html.Html;
 import io.faultline.report.json.JsonObject;
+import io.faultline.report.program.HostLine;
 import io.faultline.report.program.LogDigest;
 import io.faultline.report.text.Quantity;
-import io.faultline.scenario.log.HostLine;
 import io.faultline.scenario.log.RecordedLog;
 
 import java.io.IOException;

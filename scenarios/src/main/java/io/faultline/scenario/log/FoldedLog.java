@@ -1,5 +1,6 @@
 package io.faultline.scenario.log;
 
+import io.faultline.report.program.HostLine;
 import io.faultline.report.program.LogClassifier.Part;
 import io.faultline.report.text.Quantity;
 

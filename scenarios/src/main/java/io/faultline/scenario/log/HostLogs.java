@@ -5,9 +5,11 @@ import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 import io.faultline.model.runtime.disk.DiskLoss;
 import io.faultline.report.WholeFile;
+import io.faultline.report.program.HostLine;
+import io.faultline.report.program.HostLine.Origin;
+import io.faultline.report.program.MergedLog;
 import io.faultline.report.text.Printable;
 import io.faultline.report.text.Quantity;
-import io.faultline.scenario.log.HostLine.Origin;
 
 import java.io.Closeable;
 import java.io.IOException;
@@ -53,7 +55,7 @@ public final class HostLogs implements Closeable {
             return hosts;
         }
         try (var logs = new HostLogs(hosts)) {
-            HostLines.read(trace, logs::add);
+            MergedLog.read(trace, logs::add);
             for (var loss : losses) {
                 var name = "crash-" + loss.crash() + ".txt";
                 WholeFile.write(logs.directory(loss.host()).resolve(name), text(loss));

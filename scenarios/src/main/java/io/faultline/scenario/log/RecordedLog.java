@@ -2,7 +2,10 @@ package io.faultline.scenario.log;
 
 import io.faultline.kernel.Observation;
 import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Trace;
 import io.faultline.model.Kind;
+import io.faultline.report.program.HostLine;
+import io.faultline.report.program.MergedLog;
 import io.faultline.scenario.campaign.DamagedResults;
 import io.faultline.scenario.campaign.Fields;
 
@@ -28,7 +31,7 @@ import java.util.zip.ZipException;
 public final class RecordedLog {
 
     private static final Map<String, Class<? extends Record>> KINDS =
-            HostLines.KINDS.stream().collect(Collectors.toMap(Kind::name, kind -> kind));
+            MergedLog.KINDS.stream().collect(Collectors.toMap(Kind::name, kind -> kind));
 
     private final Path file;
 
@@ -47,7 +50,7 @@ public final class RecordedLog {
 
     /// @throws DamagedResults if the file cannot be read as events
     public void read(Consumer<HostLine> reader) throws IOException {
-        var log = new HostLines(reader);
+        var log = new MergedLog(reader);
         try (var stored = Files.newInputStream(file);
                 var bytes =
                         file.toString().endsWith(".gz")
@@ -57,24 +60,25 @@ public final class RecordedLog {
                         new BufferedReader(new InputStreamReader(bytes, StandardCharsets.UTF_8))) {
             long number = 1;
             for (var line = lines.readLine(); line != null; line = lines.readLine()) {
-                event(number++, line).ifPresent(it -> log.add(it.time, it.actor, it.what));
+                event(number++, line).ifPresent(log::add);
             }
         } catch (EOFException | ZipException _) {
             throw new DamagedResults(file, "it cannot be decompressed");
         }
     }
 
-    private record Event(SimTime time, String actor, Observation what) {}
-
-    private Optional<Event> event(long number, String line) {
+    /// Stored events have no index and no cause.
+    private Optional<Trace.Entry> event(long number, String line) {
         try {
             var event = Fields.read(line);
             return Optional.ofNullable(KINDS.get(event.text("kind")))
                     .map(kind ->
-                            new Event(
+                            new Trace.Entry(
+                                    0,
                                     new SimTime(event.number("t")),
                                     event.text("actor"),
-                                    (Observation) components(event.fields("what")).as(kind)));
+                                    (Observation) components(event.fields("what")).as(kind),
+                                    Trace.NO_CAUSE));
         } catch (IllegalArgumentException _) {
             throw new DamagedResults(file, "line " + number + " is not an event");
         }

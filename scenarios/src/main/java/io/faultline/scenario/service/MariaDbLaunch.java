@@ -1,7 +1,6 @@
 package io.faultline.scenario.service;
 
 import io.faultline.report.text.ShellWords;
-import io.faultline.scenario.log.HostLine.Origin;
 
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,5 @@
 package io.faultline.scenario.service;
 
-import io.faultline.scenario.log.HostLine.Origin;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -7,7 +7,6 @@ import io.faultline.model.fault.RoleRule;
 import io.faultline.model.history.RequestLog;
 import io.faultline.model.runtime.NativeLaunch;
 import io.faultline.report.text.ShellWords;
-import io.faultline.scenario.log.HostLine.Origin;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,12 +1,10 @@
-package io.faultline.report;
+package io.faultline.report.text;
 
 import static java.util.stream.Collectors.joining;
 
 import io.faultline.model.Kind;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.observation.Sentence;
-import io.faultline.report.text.Quantity;
-import io.faultline.report.text.Ranks;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,8 +14,8 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /// The parsed [Sentence] template of one observation type. It fills in an observation's components
-/// by reflection to produce the text of a [Narration]. Each template is parsed once and cached.
-final class SentenceTemplate {
+/// by reflection to produce its sentence. Each template is parsed once and cached.
+public final class SentenceTemplate {
 
     /// Longer lists of shards are abbreviated to ranges.
     private static final int MOST_NAMES = 12;
@@ -50,20 +48,21 @@ final class SentenceTemplate {
         this.text = text;
     }
 
-    /// The narration of an observation; empty if it has no template or the template yields no text.
-    static Optional<Narration> of(Object observation) {
-        return of(observation.getClass())
-                .filter(it ->
-                        !it.sentence.value().startsWith("[") || !it.write(observation).isEmpty())
-                .map(it -> new Narration(it.sentence.about(), () -> it.write(observation)));
-    }
-
     /// The template of an observation type; empty if it has none.
-    static Optional<SentenceTemplate> of(Class<?> kind) {
+    public static Optional<SentenceTemplate> of(Class<?> kind) {
         return WORDINGS.get(kind);
     }
 
-    private String write(Object observation) {
+    public Sentence.Topic topic() {
+        return sentence.about();
+    }
+
+    /// Whether the template yields text for an observation; a conditional one may not.
+    public boolean describes(Object observation) {
+        return !sentence.value().startsWith("[") || !write(observation).isEmpty();
+    }
+
+    public String write(Object observation) {
         var written = new StringBuilder();
         text.write(observation, written);
         return written.toString();

@@ -1,4 +1,4 @@
-package io.faultline.scenario.log;
+package io.faultline.report.program;
 
 import io.faultline.kernel.SimTime;
 
@@ -30,7 +30,7 @@ public record HostLine(SimTime time, String host, int start, Origin origin, Stri
 
     /// Formats a time with nanosecond precision, so that passing it to `--from` or `--to` selects
     /// exactly this line.
-    static String stamp(SimTime time) {
+    public static String stamp(SimTime time) {
         var seconds = Long.toString(time.nanos() / SECOND);
         var fraction = Long.toString(SECOND + time.nanos() % SECOND).substring(1);
         return padding(seconds, SECONDS_WIDTH) + seconds + "." + fraction + "s";
