@@ -68,7 +68,9 @@ public final class MergedLog {
                     NodeResumed.class,
                     NodeWiped.class,
                     AddressChanged.class,
+                    FileCallStalled.class,
                     ConnectionDisrupted.class,
+                    ConnectionFailed.class,
                     FaultInjected.class,
                     FaultHealed.class);
 
@@ -97,7 +99,7 @@ public final class MergedLog {
     /// opened ports and stalled threads.
     static void read(ProgramRun run, Consumer<LogLine> reader) {
         var kinds = new ArrayList<Class<?>>(KINDS);
-        kinds.addAll(List.of(ProgramObserved.class, FileCallStalled.class, ConnectionFailed.class));
+        kinds.add(ProgramObserved.class);
         var lines = new ReportLines(run);
         run.trace().only(kinds).forEach(entry -> reader.accept(lines.line(entry)));
     }
