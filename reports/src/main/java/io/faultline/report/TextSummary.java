@@ -15,6 +15,7 @@ import io.faultline.report.metric.Tag;
 import io.faultline.report.program.ProgramRun;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.report.verdict.Note;
@@ -106,18 +107,32 @@ public record TextSummary(boolean colour) {
         return "  note  " + note.topic() + ": " + note.text();
     }
 
-    /// What is grave, whether or not the scenario asks for it; else why the run did not hold, or
-    /// which promise about data was broken in one that did.
+    /// The headline: a violated expectation, then the severe findings. Without either, it says why
+    /// the run is inconclusive, or what went wrong in a run that held.
     private static String reason(Result result, List<ThreadFailure> failures) {
         var grave = Finding.grave(result.findings(), result.outcome().clock());
-        var reason =
-                grave.isEmpty()
-                        ? result.reason().map(TextSummary::sentence)
-                        : Optional.of(grave.getFirst().inShort() + others(grave.size() - 1));
-        return reason.or(() -> harmToData(result))
+        return result.reason()
+                .filter(it -> grave.isEmpty() || precedes(it, grave.getFirst()))
+                .map(it -> sentence(it) + alsoFound(grave))
+                .or(() ->
+                        grave.stream()
+                                .findFirst()
+                                .map(it -> it.inShort() + others(grave.size() - 1)))
+                .or(() -> harmToData(result))
                 .or(() -> uncaught(failures))
                 .map(it -> ": " + Quantity.inMilliseconds(it))
                 .orElse("");
+    }
+
+    /// A violation precedes a severe finding, unless both describe the same failure.
+    private static boolean precedes(Judgement reason, Finding finding) {
+        return reason.answer() == Answer.VIOLATED
+                && !(reason.is(CheckKind.NEVER) && finding.is(reason.check().key()));
+    }
+
+    private static String alsoFound(List<Finding> grave) {
+        var labels = grave.stream().map(Finding::label).distinct().toList();
+        return labels.isEmpty() ? "" : "; unresolved at the end: " + String.join(", ", labels);
     }
 
     /// The cause of an incomplete run says more than the name of its check, which it contradicts.

@@ -80,6 +80,28 @@ class SevereFindingCheckTest {
         assertThat(json(well)).contains("\"grave\": [ ]");
     }
 
+    @Test
+    void aViolatedExpectationPrecedesASevereFinding() {
+        assertThat(headline("expect: { never: [partition-failed] }"))
+                .startsWith("VIOLATED (SAFETY)  bad-end: never partition-failed, at ")
+                .endsWith("; unresolved at the end: quorum-loss{permanent}");
+        assertThat(headline("thresholds: { suspicion.latency: [max<1s] }"))
+                .startsWith("VIOLATED (THRESHOLD)  bad-end: suspicion.latency max<1s, ")
+                .endsWith("; unresolved at the end: quorum-loss{permanent}");
+    }
+
+    @Test
+    void aSevereFindingThatViolatesTheExpectationIsNamedOnce() {
+        assertThat(headline("expect: { never: [quorum-loss] }"))
+                .isEqualTo(
+                        "VIOLATED (LIVENESS)  bad-end: the quorum is permanently lost"
+                                + " (quorum-loss{permanent} since 1.000s)");
+    }
+
+    private static String headline(String expectations) {
+        return run(ALL_DEAD + expectations).summary().lines().findFirst().orElseThrow();
+    }
+
     private String json(Run run) throws IOException {
         return Files.readString(new JsonResult().write(run.result(), folder));
     }
