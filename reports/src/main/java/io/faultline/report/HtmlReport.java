@@ -70,10 +70,6 @@ public record HtmlReport() implements Report {
     private static void fill(Result result, Optional<ClusterMap> cluster, Html html) {
         banner(result, html);
         result.impact().ifPresent(impact -> ImpactWording.table(impact).write(html));
-        expectations(result, html);
-        findings(result, html);
-        aboutFindings(result, html);
-        threadFailures(result, html);
         var figures = Figure.all();
         section("when", "Timeline", html);
         // The script fills it, and closes what shows the same without one.
@@ -83,6 +79,10 @@ public record HtmlReport() implements Report {
         html.raw("</details>\n");
         cluster.ifPresent(map -> new ClusterCard(map, times(result)).write(html));
         alerts(Alert.of(result.trace()), times(result), html);
+        expectations(result, html);
+        findings(result, html);
+        aboutFindings(result, html);
+        threadFailures(result, html);
         section("why", result.hasPartitions() ? "Recoveries and latencies" : "Latencies", html);
         if (result.hasPartitions()) {
             figure(figures.get(1), result, html);

@@ -49,6 +49,12 @@ class HtmlReportTest {
     }
 
     @Test
+    void theTimelinePrecedesTheExpectations() throws IOException {
+        assertThat(markup(RESULT))
+                .containsSubsequence("<h2 id=\"when\"", "<h2 id=\"expectations\"");
+    }
+
+    @Test
     void pageFetchesNothing() throws IOException {
         var page = markup(RESULT);
 

@@ -114,6 +114,12 @@ class ProgramReportTest {
     }
 
     @Test
+    void theTimelinePrecedesTheWitnessAndLinksToIt() throws IOException {
+        assertThat(Files.readString(ProgramTrace.duplicate().checked(DURABLE).report(directory)))
+                .containsSubsequence("<h2 id=\"when\"", "href=\"#witness\"", "<h2 id=\"witness\"");
+    }
+
+    @Test
     void aLongRunStaysUnderFiveMegabytesAndKeepsItsWitness() throws IOException {
         var trace = ProgramTrace.duplicate().checked(DURABLE);
         var noise = "WARN " + "\"".repeat(400);

@@ -3,8 +3,8 @@ package io.faultline.report.program;
 import io.faultline.report.html.Html;
 import io.faultline.report.verdict.Verdict;
 
-/// Writes the sections of the HTML report that are specific to runs of real programs: the evidence
-/// for violations, the timeline and the merged log. They need `program.css` and `program.js`.
+/// Writes the sections of the HTML report that are specific to runs of real programs: the timeline,
+/// the merged log and the evidence for violations. They need `program.css` and `program.js`.
 public final class ProgramHtml {
 
     /// Allows for the attributes that [Html#page] adds to each mark, and for links to the log.
@@ -24,15 +24,15 @@ public final class ProgramHtml {
         EvidenceHtml.write(evidence, unlinked);
         int used = (int) (GROWTH * Excerpts.bytes(timeline.toString() + unlinked));
         var log = new LogHtml(run, evidence, Math.min(LOG_BYTES, budget - used));
+        var link = evidence.isEmpty() ? "" : " <small><a href=\"#witness\">Witness</a></small>";
+        html.raw("<h2 id=\"when\">Timeline" + link + "</h2>\n" + timeline);
+        html.raw("<h2 id=\"output\">Log</h2>\n");
+        log.write(html);
         if (!evidence.isEmpty()) {
-            html.raw(
-                    "<h2 id=\"witness\">Witness <small><a href=\"#when\">Timeline</a> · <a"
-                            + " href=\"#output\">Log</a></small></h2>\n");
+            html.raw("<h2 id=\"witness\">Witness</h2>\n");
             EvidenceHtml.write(evidence, log::has, html);
             debugHint(evidence.getFirst(), html);
         }
-        html.raw("<h2 id=\"when\">Timeline</h2>\n" + timeline + "<h2 id=\"output\">Log</h2>\n");
-        log.write(html);
     }
 
     /// Suggests a stop before the first operation of the witness, or else before its focus.
