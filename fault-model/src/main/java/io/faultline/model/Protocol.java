@@ -68,7 +68,7 @@ public record Protocol(
                         "additional controllers and their nodes; each tracks failures and the"
                                 + " quorum independently, but runs no recoveries")
                 Map<String, NodeId> handlers,
-        @Setting("custom actors, by name; each actor's class specifies its node")
+        @Setting("custom `@Entity` actors, by name; each actor's class specifies its node")
                 Map<String, OwnActor> actors,
         @Setting(
                         value = "which controller is the leader, and how its successor is chosen",

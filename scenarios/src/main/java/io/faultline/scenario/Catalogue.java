@@ -12,9 +12,11 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.jar.JarFile;
+import java.util.stream.Stream;
 
 /// The scenarios that come with the program. The folder `scenarios` among its resources is the
 /// catalogue: a file is a scenario, a folder in it a pack, and both are called after the file:
@@ -22,6 +24,7 @@ import java.util.jar.JarFile;
 public final class Catalogue {
     private static final String FOLDER = "scenarios/";
     private static final String SUFFIX = ".yaml";
+    private static final int MAX_SUGGESTIONS = 5;
 
     private static Catalogue loaded;
 
@@ -123,11 +126,30 @@ public final class Catalogue {
         return name.endsWith(SUFFIX) || name.endsWith(".yml") || name.endsWith(".json");
     }
 
-    /// A name without a pack means the scenario of that name in a pack.
+    /// The scenarios that demonstrate a failure whose name contains the word, such as
+    /// `'failures/half-lost' (quorum-loss{permanent})` for *quorum*. Such a scenario forbids the
+    /// failure and has a fixed version.
+    public List<String> demonstrating(String word) {
+        return all().stream()
+                .filter(it -> byName.containsKey(it.name() + "-fixed") && it.text().contains(word))
+                .flatMap(it ->
+                        new ScenarioParser()
+                                .parse(it, Map.of()).expect().never().stream()
+                                        .filter(failure -> Names.hasWord(failure, word))
+                                        .limit(1)
+                                        .map(failure -> "'%s' (%s)".formatted(it.name(), failure)))
+                .limit(MAX_SUGGESTIONS)
+                .toList();
+    }
+
+    /// An unknown name may lack its pack, name a failure, or be misspelt.
     private String known(String name) {
-        var meant = names().stream().filter(it -> it.endsWith("/" + name)).toList();
+        var inPacks = names().stream().filter(it -> it.endsWith("/" + name));
+        var meant =
+                Stream.concat(inPacks.map("'%s'"::formatted), demonstrating(name).stream())
+                        .toList();
         if (!meant.isEmpty()) {
-            return " — did you mean '" + String.join("' or '", meant) + "'?";
+            return " — did you mean " + String.join(" or ", meant) + "?";
         }
         var hint = Names.hint(name, names());
         return hint.isEmpty() ? "; see './faultline scenario list'" : hint;

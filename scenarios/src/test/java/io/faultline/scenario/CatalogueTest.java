@@ -96,6 +96,19 @@ class CatalogueTest {
     }
 
     @Test
+    void theNameOfAFailureSuggestsTheScenariosThatShowIt() {
+        assertThatExceptionOfType(ScenarioException.class)
+                .isThrownBy(() -> Catalogue.meant("cascade"))
+                .withMessageContaining("did you mean 'failures/load-transfer' (cascade) or ")
+                .withMessageNotContaining("-fixed");
+        assertThat(Catalogue.load().demonstrating("livelock"))
+                .contains("'failures/spinning-recovery' (recovery-livelock{spinning})");
+        assertThat(Catalogue.load().demonstrating("quorum"))
+                .contains("'failures/half-lost' (quorum-loss{permanent})");
+        assertThat(Catalogue.load().demonstrating("lock")).isEmpty();
+    }
+
+    @Test
     void aFileThatIsMissingIsNamed() {
         assertMissing("no/such/file.yaml").withMessage("no/such/file.yaml: no such file");
         assertMissing("no/such/file").withMessage("no/such/file: no such file");

@@ -1,5 +1,6 @@
 package io.faultline.scenario.cli;
 
+import io.faultline.scenario.Catalogue;
 import io.faultline.scenario.format.Names;
 import io.faultline.scenario.reference.ReferencePage;
 import io.faultline.scenario.reference.ReferenceSection;
@@ -34,6 +35,7 @@ final class HelpCommand implements Callable<Integer> {
 
     private static final int WIDTH = 80;
     private static final int NAMES = 26;
+    private static final int MAX_RELATED = 8;
 
     /// Pages of which nothing is found by its name alone, since commands show it.
     private static final Set<String> LISTS = Set.of("commands", "scenarios");
@@ -78,7 +80,47 @@ final class HelpCommand implements Callable<Integer> {
             out.println();
         }
         found.forEach(this::print);
+        if (command.isEmpty() && page(name).isEmpty()) {
+            list("Related topics", related(FormerTopics.currentName(name).orElse(name)));
+            list("Scenarios that show such a failure", Catalogue.load().demonstrating(name));
+        }
         return Exit.OK;
+    }
+
+    private void list(String title, List<String> items) {
+        if (!items.isEmpty()) {
+            spec.commandLine().getOut().println(title + ":");
+            items.forEach(item -> spec.commandLine().getOut().println("  " + item));
+        }
+    }
+
+    /// The other entries that have a word in their names, then those that have it in their
+    /// descriptions.
+    private static List<String> related(String word) {
+        var named = new ArrayList<String>();
+        var described = new ArrayList<String>();
+        for (var section : sections().toList()) {
+            for (var row : section.rows()) {
+                if (Names.hasWord(name(row), word)) {
+                    named.add(path(section, row));
+                } else if (Names.hasWord(row.getLast(), word)) {
+                    described.add(path(section, row));
+                }
+            }
+        }
+        named.addAll(described);
+        return named.stream()
+                .filter(it -> !isCalled(it, word))
+                .distinct()
+                .limit(MAX_RELATED)
+                .toList();
+    }
+
+    /// The sections whose entries can be looked up by name.
+    private static Stream<ReferenceSection> sections() {
+        return ReferencePages.all().stream()
+                .filter(page -> !LISTS.contains(page.name()))
+                .flatMap(page -> page.sections().stream());
     }
 
     /// The command that the words name, if they name one.
@@ -92,17 +134,15 @@ final class HelpCommand implements Callable<Integer> {
 
     /// A page, or else whatever is called so: sections, and rows of others.
     private static List<ReferenceSection> find(String name) {
-        var pages = ReferencePages.all();
-        return pages.stream()
-                .filter(page -> page.name().equalsIgnoreCase(name))
-                .findFirst()
+        return page(name)
                 .map(ReferencePage::sections)
-                .orElseGet(() ->
-                        pages.stream()
-                                .filter(page -> !LISTS.contains(page.name()))
-                                .flatMap(page -> page.sections().stream())
-                                .flatMap(section -> part(section, name))
-                                .toList());
+                .orElseGet(() -> sections().flatMap(section -> part(section, name)).toList());
+    }
+
+    private static Optional<ReferencePage> page(String name) {
+        return ReferencePages.all().stream()
+                .filter(it -> it.name().equalsIgnoreCase(name))
+                .findFirst();
     }
 
     private static Stream<ReferenceSection> part(ReferenceSection section, String name) {
@@ -120,16 +160,16 @@ final class HelpCommand implements Callable<Integer> {
     }
 
     private static String unknown(String name, CommandLine commands) {
+        var related = related(name);
+        if (!related.isEmpty()) {
+            return "no help for '%s'; related topics: %s".formatted(name, Names.listed(related));
+        }
         var known = new ArrayList<>(commands.getSubcommands().keySet());
         ReferencePages.all().forEach(page -> known.add(page.name()));
         int parts = name.split("\\.", -1).length;
-        for (var page : ReferencePages.all()) {
-            if (!LISTS.contains(page.name())) {
-                for (var section : page.sections()) {
-                    known.add(section.title());
-                    section.rows().forEach(row -> known.add(end(path(section, row), parts)));
-                }
-            }
+        for (var section : sections().toList()) {
+            known.add(section.title());
+            section.rows().forEach(row -> known.add(end(path(section, row), parts)));
         }
         return "no help for '%s'%s".formatted(name, Names.hint(name, known));
     }

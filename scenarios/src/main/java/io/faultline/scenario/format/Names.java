@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.SequencedMap;
+import java.util.regex.Pattern;
 
 /// What classes, constants and components are called in a file.
 public final class Names {
@@ -75,6 +76,13 @@ public final class Names {
         return choices.size() > MANY && !hint.isEmpty()
                 ? hint
                 : "; known: " + listed(choices) + hint;
+    }
+
+    /// Whether a name or text contains a word or its plural, in any case: `quorum-loss` has
+    /// *quorum*, and `HdrHistogram` has *histogram*.
+    public static boolean hasWord(String text, String word) {
+        var pattern = "(\\b|(?=\\p{Lu}))(?i)" + Pattern.quote(word) + "s?\\b";
+        return Pattern.compile(pattern).matcher(text).find();
     }
 
     /// The choices as one says them: `a, b, c`.

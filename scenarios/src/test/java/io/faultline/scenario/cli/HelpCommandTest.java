@@ -37,6 +37,12 @@ class HelpCommandTest {
                     help detector.suspect    | a shard that is silent for longer than this is suspected
                     help Detection.Latency   | detection.latency
                     help partition-down      | a shard becomes unavailable
+                    help cascade             | 'failures/load-transfer' (cascade)
+                    help livelock            | Related topics: recovery-livelock election-livelock
+                    help livelock            | 'failures/spinning-recovery' (recovery-livelock{spinning})
+                    help quorum              | quorum-loss
+                    help quorum              | 'failures/half-lost' (quorum-loss{permanent})
+                    help entity              | protocol.actors
                     """)
     void itExplains(String line, String sentence) {
         var help = Cli.run(line.split(" "));
@@ -73,6 +79,7 @@ class HelpCommandTest {
                     help rnu            | no help for 'rnu' — did you mean 'run'?
                     help fualts         | no help for 'fualts' — did you mean 'faults'?
                     help network.latncy | no help for 'network.latncy' — did you mean 'network.latency'?
+                    help histogram      | no help for 'histogram'; related topics: hist/NAME.hlog, hist/NAME.hgrm
                     help zzzzzzzz       | no help for 'zzzzzzzz'
                     """)
     void aMistypedNameGetsTheOneThatIsMeant(String line, String sentence) {
