@@ -32,6 +32,8 @@ class DocumentedCommandsTest {
 
     private static final Pattern EXIT_CODE = Pattern.compile("#.*exit code (\\d+)");
 
+    private static final Pattern MAVEN_SET_UP = Pattern.compile("```sh\n(\\./mvnw [^`]*)```");
+
     private static final Path POSTGRES = Path.of("/usr/lib/postgresql/15");
 
     @TempDir private static Path installed;
@@ -94,6 +96,41 @@ class DocumentedCommandsTest {
             throws Exception {
         assumeTrue(Files.isDirectory(POSTGRES), "Debian 12's PostgreSQL 15 is not installed");
         replay(page, checkout);
+    }
+
+    /// Runs in a copy of the checkout, and installs into a temporary Maven repository that falls
+    /// back to the user's. The wrapper stands in for `mvn`.
+    @Test
+    @Tag("slow")
+    @Tag("commands")
+    void theEntitiesOfTheReadmeRunInAProjectOutsideTheCheckout(@TempDir Path home)
+            throws Exception {
+        var checkout = Files.createDirectory(home.resolve("faultline"));
+        run(
+                "tar c -C '%s' --exclude=target --exclude=.git --exclude=./out . | tar x"
+                        .formatted(ROOT),
+                0,
+                checkout);
+        var readme = Files.readString(ROOT.resolve("README.md"));
+        var setUp = MAVEN_SET_UP.matcher(readme).results().findFirst().orElseThrow().group(1);
+        var command =
+                ConsolePage.steps(readme).stream()
+                        .map(ConsolePage.Command.class::cast)
+                        .filter(it -> it.line().startsWith("mvn "))
+                        .findFirst()
+                        .orElseThrow();
+        var environment =
+                """
+                set -e
+                export MAVEN_OPTS='-Dmaven.repo.local=%s -Dmaven.repo.local.tail=%s'
+                mvn() { ./mvnw "$@"; }
+                """
+                        .formatted(
+                                home.resolve("repository"), System.getProperty("localRepository"));
+
+        run(environment + setUp, 0, checkout);
+
+        assertThat(run(environment + command.line(), 0, checkout)).endsWith(command.output());
     }
 
     @Test

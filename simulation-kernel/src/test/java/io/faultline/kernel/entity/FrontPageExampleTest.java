@@ -1,0 +1,66 @@
+package io.faultline.kernel.entity;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+
+/// The entities in the project's README are those of `docs/examples/entities`, and print what the
+/// README shows. `DocumentedCommandsTest` builds that project with Maven.
+class FrontPageExampleTest {
+
+    private static final Path PROJECT = Path.of("../docs/examples/entities");
+
+    @Test
+    void theEntitiesPrintWhatTheReadmeShows(@TempDir Path classes) throws Exception {
+        var source = block("java\n");
+        assertThat(PROJECT.resolve("src/main/java/Heartbeats.java")).hasContent(source);
+        Compilation.into(classes, source).clean();
+
+        var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        var classPath = classes + File.pathSeparator + System.getProperty("java.class.path");
+        var process =
+                new ProcessBuilder(java, "-cp", classPath, "Heartbeats")
+                        .redirectErrorStream(true)
+                        .start();
+        var printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        assertThat(process.waitFor()).as(printed).isZero();
+        assertThat(printed).isEqualToNormalizingNewlines(block("console\n\\$ mvn [^\n]*\n"));
+    }
+
+    @Test
+    void thePomExcerptIsPartOfTheProject() throws IOException {
+        assertThat(Files.readString(PROJECT.resolve("pom.xml")))
+                .contains(block("xml\n").indent(2).replace("  \n", "\n"));
+    }
+
+    @Test
+    void theProjectUsesTheCurrentVersion() throws IOException {
+        var version = first("<version>(.*?)</version>", Path.of("../pom.xml"));
+        assertThat(block("xml\n"))
+                .contains("faultline-kernel</artifactId><version>" + version + "<")
+                .contains("faultline-weaver</artifactId><version>" + version + "<");
+    }
+
+    /// The rest of the first code block that begins with a pattern.
+    private static String block(String start) throws IOException {
+        return first("(?s)```" + start + "(.*?)```", Path.of("../README.md"));
+    }
+
+    private static String first(String pattern, Path file) throws IOException {
+        return Pattern.compile(pattern)
+                .matcher(Files.readString(file))
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
+    }
+}
