@@ -199,19 +199,19 @@ public record HtmlReport() implements Report {
     private static void judgements(List<Judgement> judgements, Result result, Html html) {
         var meaning = new TermDefinitions(result.definitions());
         var times = times(result);
-        html.raw("<div class=\"scroll\"><table class=\"judgements\"><thead><tr><th>Result</th>");
-        html.raw("<th>Expectation</th><th>Concern</th><th>Finding</th></tr></thead><tbody>\n");
-        for (var judgement : judgements) {
+        var table =
+                html.table("judgements", judgements)
+                        .text("Result", "Expectation", "Concern", "Finding");
+        table.rows(judgement -> {
             var answer = Kind.name(judgement.answer());
             html.write(
-                    "<tr><td><span class=\"badge %s\">%s %s</span></td><td>",
+                    "<td><span class=\"badge %s\">%s %s</span></td><td>",
                     answer, judgement.answer().mark(), answer);
             meaning.write(judgement.check(), html);
-            html.write(
-                    "</td><td>%s</td><td>%s</td></tr>\n",
-                    Kind.name(judgement.concern()), times.in(Html.capital(judgement.remark())));
-        }
-        html.raw("</tbody></table></div>\n");
+            html.write("</td><td>%s</td>", Kind.name(judgement.concern()));
+            html.element("td", times.in(Html.capital(judgement.remark())));
+        });
+        html.raw("\n");
     }
 
     static void findings(Result result, Html html) {
@@ -334,22 +334,20 @@ public record HtmlReport() implements Report {
     }
 
     private static void facts(List<Fact> facts, Result result, Html html) {
-        html.raw("<div class=\"scroll\"><table class=\"numbers\"><thead><tr>");
-        html.raw("<th class=\"number\">Time</th><th class=\"number\">Entry</th><th>Fact</th>");
-        html.raw("<th>Observation</th></tr></thead><tbody>\n");
-        for (var fact : facts) {
+        var table =
+                html.table("numbers", facts).numbers("Time", "Entry").text("Fact", "Observation");
+        table.rows(fact -> {
             var entry = result.trace().get(fact.entry());
-            html.raw("<tr>");
             html.number("Time", times(result).of(entry.time()));
             html.write(
                     "<td class=\"number\" data-column=\"Entry\"><span"
-                            + " data-event=\"%s\">%s</span></td><td>%s</td><td>%s</td></tr>\n",
+                            + " data-event=\"%s\">%s</span></td><td>%s</td><td>%s</td>",
                     fact.entry(),
                     Quantity.count(fact.entry()),
                     Html.capital(fact.text()),
                     Narration.of(entry.what()).map(Narration::text).map(Html::capital).orElse("–"));
-        }
-        html.raw("</tbody></table></div>\n");
+        });
+        html.raw("\n");
     }
 
     private static void figure(Figure figure, Result result, Html html) {
@@ -387,18 +385,16 @@ public record HtmlReport() implements Report {
             return;
         }
         html.raw("<div class=\"card\" id=\"alerts\"><h3>Monitor alerts</h3>");
-        html.raw("<div class=\"scroll\"><table class=\"numbers\"><thead><tr><th>Alert</th>");
-        html.raw("<th>Reading</th><th class=\"number\">Raised</th>");
-        html.raw("<th class=\"number\">Cleared</th></tr></thead><tbody>\n");
-        for (var alert : alerts) {
+        var table =
+                html.table("numbers", alerts).text("Alert", "Reading").numbers("Raised", "Cleared");
+        table.rows(alert -> {
             html.write(
-                    "<tr><td><code>%s</code></td><td>%s</td>",
+                    "<td><code>%s</code></td><td>%s</td>",
                     Kind.name(alert.rule()), alert.reading());
             html.number("Raised", times.of(alert.from()));
             html.number("Cleared", alert.until().map(times::of).orElse("–"));
-            html.raw("</tr>\n");
-        }
-        html.raw("</tbody></table></div></div>\n");
+        });
+        html.raw("</div>\n");
     }
 
     private static void legend(List<Legend> legend, Html html) {
@@ -437,18 +433,18 @@ public record HtmlReport() implements Report {
         html.write(
                 "<span id=\"shown\" role=\"status\">%s%s</span></div>\n",
                 Quantity.count(all, "event"), left == 0 ? "" : ", " + MAX_EVENTS + " shown");
-        html.raw("<div class=\"scroll tall\"><table class=\"events\" id=\"events\">");
-        html.raw("<thead><tr><th class=\"number\">Time</th><th>Topic</th><th>Event</th>");
-        html.raw("<th>Actor</th></tr></thead><tbody>\n");
-        first.forEach(entry -> row(entry, times(result), html));
+        var rows = Html.part();
+        first.forEach(entry -> row(entry, times(result), rows));
         if (left > 0) {
-            html.write(
+            rows.write(
                     "<tr class=\"cut\"><td colspan=\"4\">… %s %s omitted; see events.ndjson"
                             + " …</td></tr>\n",
                     Quantity.count(left, "event"), left == 1 ? "is" : "are");
         }
-        last.forEach(entry -> row(entry, times(result), html));
-        html.raw("</tbody></table></div>\n<div id=\"leftout\"></div>\n");
+        last.forEach(entry -> row(entry, times(result), rows));
+        var table = html.table("events", List.of(rows.toString())).tall("events").numbers("Time");
+        table.text("Topic", "Event", "Actor").body("\n", html::raw);
+        html.raw("\n<div id=\"leftout\"></div>\n");
         html.raw("<p class=\"note\">Successful messages, operations and rounds are omitted");
         html.raw(" here; <code>events.ndjson</code> contains every observation.</p>\n");
     }

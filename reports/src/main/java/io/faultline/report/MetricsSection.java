@@ -81,12 +81,10 @@ final class MetricsSection {
                     }
                 });
         if (!rows.isEmpty()) {
-            html.raw("<div class=\"scroll\"><table class=\"latencies\"><thead><tr><th>Metric</th>");
-            html.raw("<th class=\"number\">n</th>");
-            STATISTICS.forEach(name -> html.raw("<th class=\"number\">" + name + "</th>"));
-            html.raw("</tr></thead><tbody>\n");
-            rows.forEach(this::row);
-            html.raw("</tbody></table></div>\n");
+            var table = html.table("latencies", rows.keySet()).text("Metric").numbers("n");
+            STATISTICS.forEach(table::numbers);
+            table.rows(name -> row(name, rows.get(name)));
+            html.raw("\n");
         }
         if (!without.isEmpty()) {
             html.write(
@@ -99,9 +97,7 @@ final class MetricsSection {
     }
 
     private void row(String name, Samples samples) {
-        html.raw("<tr><td>");
-        meaning(name, "");
-        html.raw("</td>");
+        html.cell(() -> meaning(name, ""));
         html.number("n", Quantity.count(samples.count()));
         for (var statistic : STATISTICS) {
             var value = samples.value(Statistic.parse(statistic));
@@ -109,7 +105,6 @@ final class MetricsSection {
                     statistic,
                     value.isPresent() ? Quantity.time(Math.round(value.getAsDouble())) : "–");
         }
-        html.raw("</tr>\n");
     }
 
     private void counts() {

@@ -1,6 +1,5 @@
 package io.faultline.scenario;
 
-import io.faultline.model.cluster.NodeId;
 import io.faultline.report.CampaignHtml;
 import io.faultline.report.CampaignHtml.Banner;
 import io.faultline.report.html.Html;
@@ -45,17 +44,15 @@ public record ScenarioPage(Scenario scenario, String text, String command) {
     /// Lists the nodes of a system that has programs or no shards.
     private void nodes(Html html) {
         var topology = scenario.topology();
-        html.raw("<div class=\"card\"><div class=\"scroll\"><table><thead><tr><th>Node</th>");
-        html.raw("<th>Region</th><th>Zone</th><th>Rack</th></tr></thead><tbody>\n");
-        for (NodeId node : topology.nodeIds()) {
+        html.raw("<div class=\"card\">");
+        var table = html.table("", topology.nodeIds()).text("Node", "Region", "Zone", "Rack");
+        table.rows(node -> {
             var place = topology.location(node);
-            html.raw("<tr>");
             html.element("td", node.name());
             html.element("td", place.region());
             html.element("td", place.zone());
             html.element("td", place.rack());
-            html.raw("</tr>\n");
-        }
-        html.raw("</tbody></table></div></div>\n");
+        });
+        html.raw("</div>\n");
     }
 }

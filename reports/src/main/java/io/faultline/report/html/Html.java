@@ -163,6 +163,33 @@ public final class Html {
         write("<%s>%s</%s>", name, text, name);
     }
 
+    /// Starts a table with the given style classes, if any.
+    public <T> Table<T> table(String classes, Iterable<T> rows) {
+        return new Table<>(this, classes, rows);
+    }
+
+    /// Starts a table whose rows and columns both have headings.
+    public <T> Table<T> matrix(Iterable<T> rows) {
+        return table("matrix", rows).focusable();
+    }
+
+    /// Appends the heading of a row in a matrix.
+    public void rowHeading(Object text) {
+        write("<th scope=\"row\">%s</th>", text);
+    }
+
+    /// Appends a table cell whose content is written by other code.
+    public void cell(Runnable content) {
+        raw("<td>");
+        content.run();
+        raw("</td>");
+    }
+
+    /// Appends a table cell with a style class.
+    public void cell(String style, Object text) {
+        write("<td class=\"%s\">%s</td>", style, text);
+    }
+
     /// Appends a numeric table cell, labelled with its column for screens too narrow for a table.
     public void number(String column, String value) {
         write("<td class=\"number\" data-column=\"%s\">%s</td>", column, value);

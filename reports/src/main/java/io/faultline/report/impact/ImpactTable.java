@@ -150,21 +150,15 @@ public record ImpactTable(List<Row> rows, List<String> totals) {
         html.raw("<h2 id=\"impact\">Impact</h2>\n<div class=\"card impact\">");
         if (!rows.isEmpty()) {
             var columns = columns();
-            html.raw("<div class=\"scroll\"><table><thead><tr><th>Fault</th>");
-            for (int i : columns) {
-                html.write("<th class=\"number\">%s</th>", TITLES.get(i));
-            }
-            html.raw("</tr></thead><tbody>\n");
-            for (var row : rows) {
-                html.write("<tr><td><b>%s</b>", row.fault);
+            var table = html.table("", rows).text("Fault");
+            IntStream.of(columns).mapToObj(TITLES::get).forEach(table::numbers);
+            table.rows(row -> {
+                html.write("<td><b>%s</b>", row.fault);
                 row.notes.forEach(note -> html.write("<small>%s</small>", note));
                 html.raw("</td>");
-                for (int i : columns) {
-                    html.number(TITLES.get(i), row.cell(i));
-                }
-                html.raw("</tr>\n");
-            }
-            html.raw("</tbody></table></div>\n");
+                IntStream.of(columns).forEach(i -> html.number(TITLES.get(i), row.cell(i)));
+            });
+            html.raw("\n");
         }
         totals.forEach(total -> html.element("p", Html.capital(total) + "."));
         html.raw("</div>\n");

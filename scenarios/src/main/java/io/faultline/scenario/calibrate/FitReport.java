@@ -180,20 +180,15 @@ public record FitReport(
         CampaignHtml.section(metric, html);
         html.raw("<div class=\"card\">");
         html.raw(new CdfChart(metric, fit.measured(), fit.predicted()).svg());
-        html.raw("</div>\n<div class=\"card\"><div class=\"scroll\" tabindex=\"0\">");
-        html.raw("<table class=\"matrix\"><thead><tr><td class=\"gap\"></td>");
-        for (var head : List.of("measured", "predicted", "difference")) {
-            html.raw("<th scope=\"col\">" + head + "</th>");
-        }
-        html.raw("</tr></thead><tbody>\n");
-        for (var row : rows()) {
-            html.raw("<tr><th scope=\"row\">" + row.figure() + "</th>");
-            for (var cell : List.of(row.measured(), row.predicted(), row.difference())) {
-                html.write("<td class=\"gap\">%s</td>", cell);
-            }
-            html.raw("</tr>\n");
-        }
-        html.raw("</tbody></table></div></div>\n");
+        html.raw("</div>\n<div class=\"card\">");
+        var table = html.matrix(rows()).corner();
+        table.columns(List.of("measured", "predicted", "difference"));
+        table.rows(row -> {
+            html.rowHeading(row.figure());
+            List.of(row.measured(), row.predicted(), row.difference())
+                    .forEach(it -> html.cell("gap", it));
+        });
+        html.raw("</div>\n");
         if (!fits) {
             CampaignHtml.section("Settings that would explain the difference", html);
             html.element("p", remedy());

@@ -188,21 +188,15 @@ record ComparisonPage(
     }
 
     private static void table(List<String> columns, List<List<String>> rows, Html html) {
-        html.raw("<div class=\"card\"><div class=\"scroll\" tabindex=\"0\"><table><thead><tr>");
-        columns.forEach(column -> html.element("th", column));
-        html.raw("</tr></thead><tbody>\n");
-        for (var row : rows.subList(0, Math.min(MOST_ROWS, rows.size()))) {
-            html.raw("<tr><td><code>");
-            html.text(row.getFirst());
-            html.raw("</code></td>");
+        html.raw("<div class=\"card\">");
+        var table = html.table("", rows.subList(0, Math.min(MOST_ROWS, rows.size()))).focusable();
+        columns.forEach(table::text);
+        table.rows(row -> {
+            html.write("<td><code>%s</code></td>", row.getFirst());
             for (int i = 1; i < row.size(); i++) {
-                html.raw("<td data-column=\"" + columns.get(i) + "\">");
-                html.text(row.get(i));
-                html.raw("</td>");
+                html.write("<td data-column=\"%s\">%s</td>", columns.get(i), row.get(i));
             }
-            html.raw("</tr>\n");
-        }
-        html.raw("</tbody></table></div>");
+        });
         if (rows.size() > MOST_ROWS) {
             html.element("p", "… and " + (rows.size() - MOST_ROWS) + " more");
         }

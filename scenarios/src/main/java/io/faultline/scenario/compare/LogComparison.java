@@ -135,15 +135,14 @@ record LogComparison(List<Line> lines, int omitted) {
         CampaignHtml.section(TITLE, html);
         html.write("<div class=\"card\"><p class=\"note\">%s.</p>\n", Html.capital(remark()));
         if (!lines.isEmpty()) {
-            html.raw("<div class=\"scroll\" tabindex=\"0\"><table><thead><tr><th>Run</th>");
-            html.raw(
-                    "<th class=\"number\">Time</th><th>Host</th><th>Line</th></tr></thead><tbody>\n");
-            for (var line : lines) {
-                html.write("<tr><td>%s</td>", line.side);
+            var table = html.table("", lines).focusable().text("Run").numbers("Time");
+            table.text("Host", "Line");
+            table.rows(line -> {
+                html.write("<td>%s</td>", line.side);
                 html.number("Time", time(line));
-                html.write("<td>%s</td><td><code>%s</code></td></tr>\n", line.host, line.text);
-            }
-            html.raw("</tbody></table></div>\n");
+                html.write("<td>%s</td><td><code>%s</code></td>", line.host, line.text);
+            });
+            html.raw("\n");
         }
         if (omitted > 0) {
             html.element("p", "… and " + Quantity.count(omitted) + " more.");

@@ -8,6 +8,7 @@ import io.faultline.scenario.campaign.Confidence;
 
 import java.util.LinkedHashMap;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /// Renders `estimate.html`, the report of a rare-event [RareEventEstimate]: the probability, its
 /// confidence interval, and the number of runs that reached each splitting level.
@@ -96,22 +97,19 @@ public record EstimatePage(
 
     private static void steps(RareEventEstimate estimate, Html html) {
         CampaignHtml.section("Steps towards the event", html);
-        html.raw("<div class=\"card\"><div class=\"scroll\"><table class=\"numbers steps\">");
-        html.raw("<thead><tr><th>Step</th><th class=\"number\">Runs</th>");
-        html.raw("<th class=\"number\">Reached</th><th>Fraction</th></tr></thead><tbody>\n");
-        for (int i = 0; i < estimate.steps().size(); i++) {
+        html.raw("<div class=\"card\">");
+        var indices = IntStream.range(0, estimate.steps().size()).boxed().toList();
+        var table = html.table("numbers steps", indices).text("Step");
+        table.numbers("Runs", "Reached").text("Fraction");
+        table.rows(i -> {
             var step = estimate.steps().get(i);
-            html.raw("<tr>");
-            html.element(
-                    "td",
-                    estimate.isPlain() ? estimate.peril().name() : estimate.peril().step(i + 1));
+            var event = estimate.peril();
+            html.element("td", estimate.isPlain() ? event.name() : event.step(i + 1));
             html.number("Runs", Quantity.count(step.runs()));
             html.number("Reached", Quantity.count(step.reached()));
-            html.raw("<td>");
-            CampaignHtml.bar(step.share(), html);
-            html.raw("</td></tr>\n");
-        }
-        html.raw("</tbody></table></div>\n<p class=\"note\">");
+            html.cell(() -> CampaignHtml.bar(step.share(), html));
+        });
+        html.raw("\n<p class=\"note\">");
         html.text(
                 estimate.isPlain()
                         ? "All runs are independent."

@@ -141,13 +141,12 @@ public record ExplainPage(ExplainReport report) {
         numbers.put("pairs of causes tried", pairs.tried() + " of " + pairs.all());
         numbers.forEach(
                 (name, value) -> html.write("<div><dt>%s</dt><dd>%s</dd></div>", name, value));
-        html.raw("</dl>\n<div class=\"scroll\"><table class=\"numbers\"><thead><tr>");
-        html.raw("<th>Without</th><th class=\"number\">Identical until</th>");
-        html.raw("<th class=\"number\">Same observations</th>");
-        html.raw("<th class=\"number\">Same use of random numbers</th></tr></thead><tbody>\n");
-        for (var of : consequences.alignments()) {
+        html.raw("</dl>\n");
+        var table = html.table("numbers", consequences.alignments()).text("Without");
+        table.numbers("Identical until", "Same observations", "Same use of random numbers");
+        table.rows(of -> {
             var alignment = of.alignment();
-            html.write("<tr><td>fault %s</td>", of.fault());
+            html.write("<td>fault %s</td>", of.fault());
             html.number(
                     "Identical until",
                     alignment
@@ -157,9 +156,8 @@ public record ExplainPage(ExplainReport report) {
             html.number("Same observations", Quantity.share(alignment.score()));
             html.number(
                     "Same use of random numbers", alignment.alike() + " of " + alignment.streams());
-            html.raw("</tr>\n");
-        }
-        html.raw("</tbody></table></div></div>\n");
+        });
+        html.raw("</div>\n");
     }
 
     private static String twoDigits(double number) {

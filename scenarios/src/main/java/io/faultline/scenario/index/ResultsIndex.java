@@ -112,12 +112,10 @@ public record ResultsIndex(Path folder) {
         if (rows.isEmpty()) {
             return;
         }
-        html.raw("<div class=\"card\"><div class=\"scroll\"><table class=\"results\"><thead><tr>");
-        html.raw(
-                "<th>Verdict</th><th>Kind</th><th>Scenario</th><th>Seeds</th><th></th><th>Directory</th>");
-        html.raw("<th class=\"number\">Finished (UTC)</th></tr></thead><tbody>\n");
-        rows.forEach(row -> row(row, html));
-        html.raw("</tbody></table></div>\n");
+        html.raw("<div class=\"card\">");
+        var table = html.table("results", rows).text("Verdict", "Kind", "Scenario", "Seeds", "");
+        table.text("Directory").numbers("Finished (UTC)").rows(row -> row(row, html));
+        html.raw("\n");
         if (all > rows.size()) {
             html.element("p", "… and " + Quantity.count(all - rows.size(), "older result") + ".");
         }
@@ -127,29 +125,21 @@ public record ResultsIndex(Path folder) {
     private void row(Row row, Html html) {
         var outcome = row.outcome();
         var entry = row.entry();
-        html.raw("<tr><td class=\"verdict\"><span class=\"badge " + outcome.tone() + "\">");
-        html.text(outcome.word());
-        html.raw("</span></td>");
+        html.write("<td class=\"verdict\"><span class=\"badge %s\">", outcome.tone());
+        html.write("%s</span></td>", outcome.word());
         html.element("td", entry.kind().name().toLowerCase(Locale.ROOT));
-        html.raw("<td><a href=\"");
-        html.text(address(entry.page()));
-        html.raw("\">");
+        html.write("<td><a href=\"%s\">", address(entry.page()));
         html.text(
                 outcome.scenario().isEmpty()
                         ? folder.relativize(entry.folder()).toString()
                         : outcome.scenario());
         html.raw("</a>");
-        for (var set : outcome.sets()) {
-            html.raw("<br><code>--set ");
-            html.text(set);
-            html.raw("</code>");
-        }
+        outcome.sets().forEach(set -> html.write("<br><code>--set %s</code>", set));
         html.raw("</td>");
         html.element("td", outcome.seeds());
         html.element("td", outcome.remark());
         html.element("td", folder.relativize(entry.folder()).toString());
         html.number("Finished (UTC)", TIME.format(entry.time().toInstant()));
-        html.raw("</tr>\n");
     }
 
     /// The relative URL from the index to a file.

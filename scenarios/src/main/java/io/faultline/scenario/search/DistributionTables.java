@@ -146,25 +146,17 @@ record DistributionTables(SearchSummary summary) {
     }
 
     private static void table(String what, List<String> columns, List<Row> rows, Html html) {
-        html.raw("<div class=\"scroll\"><table class=\"numbers spreads\"><thead><tr>");
-        html.element("th", what);
-        for (var column : columns) {
-            html.raw("<th class=\"number\">" + column + "</th>");
-        }
-        html.raw(
-                "<th class=\"number\">Seed of max</th><th>Distribution</th></tr></thead><tbody>\n");
-        for (var row : rows) {
-            html.raw("<tr><td>");
-            html.element("code", row.name());
-            html.raw("</td>");
+        var table = html.table("numbers spreads", rows).text(what);
+        columns.forEach(table::numbers);
+        table.numbers("Seed of max").text("Distribution");
+        table.rows(row -> {
+            html.write("<td><code>%s</code></td>", row.name());
             for (int i = 0; i < columns.size(); i++) {
                 html.number(columns.get(i), row.texts().get(i));
             }
             html.number("Seed of max", Long.toString(row.seed()));
-            html.raw("<td>");
-            CampaignHtml.distribution(row.counts(), html);
-            html.raw("</td></tr>\n");
-        }
-        html.raw("</tbody></table></div>\n");
+            html.cell(() -> CampaignHtml.distribution(row.counts(), html));
+        });
+        html.raw("\n");
     }
 }

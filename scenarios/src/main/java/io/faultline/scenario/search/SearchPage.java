@@ -185,14 +185,17 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
         html.raw(
                 "<div class=\"card\"><p>At least one run must satisfy each assertion, or the search"
                         + " is");
-        html.raw(" inconclusive.</p><div class=\"scroll\" tabindex=\"0\"><table><thead><tr>");
-        html.raw("<th class=\"number\">Runs</th><th>Assertion</th></tr></thead><tbody>");
-        runs.forEach((name, count) -> {
-            html.raw("<tr>");
-            html.number("Runs", count == 0 ? "none" : Quantity.count(count));
-            html.write("<td><code>%s</code></td></tr>", name);
-        });
-        html.raw("</tbody></table></div></div>\n");
+        html.raw(" inconclusive.</p>");
+        var table = html.table("", runs.keySet()).focusable().numbers("Runs").text("Assertion");
+        table.body(
+                "",
+                name -> {
+                    html.raw("<tr>");
+                    html.number(
+                            "Runs", runs.get(name) == 0 ? "none" : Quantity.count(runs.get(name)));
+                    html.write("<td><code>%s</code></td></tr>", name);
+                });
+        html.raw("</div>\n");
     }
 
     /// Writes the findings that did not fail a run.
@@ -201,26 +204,20 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
             return;
         }
         CampaignHtml.section("Other findings", html);
-        html.raw("<div class=\"card\"><div class=\"scroll\" tabindex=\"0\"><table><thead><tr>");
-        html.raw(
-                "<th class=\"number\">Runs</th><th>Finding</th><th>First"
-                        + " occurrence</th></tr></thead><tbody>");
-        for (var seen : report.found()) {
-            html.raw("<tr>");
-            html.number("Runs", Quantity.count(seen.getValue().count()));
-            html.raw("<td>");
-            html.element("code", seen.getKey());
-            html.raw("</td><td>");
-            html.text(
-                    "Seed "
-                            + seen.getValue().seed()
-                            + ": "
-                            + Html.stopped(Quantity.inMilliseconds(seen.getValue().sentence())));
-            html.raw("</td></tr>\n");
-        }
-        html.raw(
-                "</tbody></table></div>\n"
-                        + "<p class=\"note\">No expectation covers these findings, so ");
+        html.raw("<div class=\"card\">");
+        var table = html.table("", report.found()).focusable().numbers("Runs");
+        table.text("Finding", "First occurrence");
+        table.body(
+                "",
+                seen -> {
+                    var first = seen.getValue();
+                    var sentence = Html.stopped(Quantity.inMilliseconds(first.sentence()));
+                    html.raw("<tr>");
+                    html.number("Runs", Quantity.count(first.count()));
+                    html.write("<td><code>%s</code></td>", seen.getKey());
+                    html.write("<td>Seed %s: %s</td></tr>\n", first.seed(), sentence);
+                });
+        html.raw("\n<p class=\"note\">No expectation covers these findings, so ");
         html.raw(
                 "they did not fail the runs. Use <code>--strict</code> to fail on"
                         + " them.</p></div>\n");
@@ -337,24 +334,19 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
                 "<p class=\"look\"><b>What to look for.</b> Each cell counts the runs in which a"
                         + " kind of fault ");
         html.raw("was active during a recovery phase. A pair marked <b>never</b> was not ");
-        html.raw("tested.</p>\n<div class=\"scroll\" tabindex=\"0\">");
-        html.raw("<table class=\"matrix\"><thead><tr><td class=\"gap\"></td>");
-        Coverage.phases().forEach(phase -> html.raw("<th scope=\"col\">" + phase + "</th>"));
-        html.raw("</tr></thead><tbody>\n");
-        for (var kind : kinds) {
-            html.raw("<tr>");
-            html.write("<th scope=\"row\">%s</th>", kind);
+        html.raw("tested.</p>\n");
+        var table = html.matrix(kinds).corner().columns(Coverage.phases());
+        table.rows(kind -> {
+            html.rowHeading(kind);
             for (var phase : Coverage.phases()) {
                 long runs =
                         coverage.runs().getOrDefault(kind, new TreeMap<>()).getOrDefault(phase, 0L);
                 double share = (double) runs / Math.max(1, report.summary().runs());
-                html.raw("<td class=\"" + (runs == 0 ? "no" : CampaignHtml.shade(share)) + "\">");
-                html.text(runs == 0 ? "never" : Quantity.count(runs));
-                html.raw("</td>");
+                var shade = runs == 0 ? "no" : CampaignHtml.shade(share);
+                html.cell(shade, runs == 0 ? "never" : Quantity.count(runs));
             }
-            html.raw("</tr>\n");
-        }
-        html.raw("</tbody></table></div></div>\n");
+        });
+        html.raw("</div>\n");
     }
 
     private void growth(Html html) {
@@ -366,38 +358,34 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
             html.raw("</div>\n");
             return;
         }
-        html.raw("<div class=\"scroll\"><table class=\"numbers growth\"><thead><tr>");
-        html.raw("<th class=\"number\">Seeds</th><th class=\"number\">Distinct failures</th>");
-        html.raw("<th></th><th class=\"number\">Fault–phase pairs</th><th></th>");
-        html.raw("</tr></thead><tbody>\n");
         long ways = ways(Long.MAX_VALUE);
         long meetings = meetings(Long.MAX_VALUE);
         long known = -1;
+        var shown = new ArrayList<Long>();
         for (long runs : milestones(report.summary().runs())) {
-            if (ways(runs) + meetings(runs) == known && runs < report.summary().runs()) {
-                continue; // No new finding since the previous row.
+            if (ways(runs) + meetings(runs) != known || runs >= report.summary().runs()) {
+                shown.add(runs); // It has a new finding, or is the last row.
             }
             known = ways(runs) + meetings(runs);
-            html.raw("<tr>");
+        }
+        var table = html.table("numbers growth", shown).numbers("Seeds", "Distinct failures");
+        table.text("").numbers("Fault–phase pairs").text("");
+        table.rows(runs -> {
             html.number("Seeds", Quantity.count(runs));
             grown("Distinct failures", ways(runs), ways, html);
             grown("Fault–phase pairs", meetings(runs), meetings, html);
-            html.raw("</tr>\n");
-        }
-        html.raw("</tbody></table></div>\n<details><summary>All new findings</summary>");
-        html.raw("<div class=\"scroll\"><table class=\"numbers\"><thead><tr>");
-        html.raw("<th class=\"number\">Seed</th><th>New</th></tr></thead><tbody>\n");
-        for (var one : news.subList(0, Math.min(MOST_NEWS, news.size()))) {
-            html.raw("<tr>");
+        });
+        html.raw("\n<details><summary>All new findings</summary>");
+        var first = news.subList(0, Math.min(MOST_NEWS, news.size()));
+        var findings = html.table("numbers", first).numbers("Seed").text("New");
+        findings.rows(one -> {
             html.number("Seed", Long.toString(one.seed()));
             var all = new ArrayList<>(one.meetings());
             if (!one.signature().isEmpty()) {
                 all.addFirst(one.signature());
             }
             html.element("td", String.join("; ", all));
-            html.raw("</tr>\n");
-        }
-        html.raw("</tbody></table></div>");
+        });
         if (news.size() > MOST_NEWS) {
             html.element("p", "… and " + Quantity.count(news.size() - MOST_NEWS) + " more.");
         }
@@ -406,9 +394,7 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
 
     private static void grown(String column, long number, long all, Html html) {
         html.number(column, Quantity.count(number));
-        html.raw("<td>");
-        CampaignHtml.bar(all == 0 ? 0 : (double) number / all, html);
-        html.raw("</td>");
+        html.cell(() -> CampaignHtml.bar(all == 0 ? 0 : (double) number / all, html));
     }
 
     private String outlook() {

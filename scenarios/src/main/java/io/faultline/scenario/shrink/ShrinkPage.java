@@ -109,17 +109,13 @@ public record ShrinkPage(ShrinkReport report) {
         if (!title.isEmpty()) {
             html.element("h3", title);
         }
-        html.raw("<div class=\"scroll\"><table class=\"numbers\"><thead><tr><th></th>");
-        html.raw("<th class=\"number\">Before</th><th class=\"number\">Needed</th></tr></thead>");
-        html.raw("<tbody>\n");
-        for (var row : rows) {
-            html.raw("<tr>");
+        var table = html.table("numbers", rows).text("").numbers("Before", "Needed");
+        table.rows(row -> {
             html.element("td", row.label());
             html.number("Before", row.before());
             html.number("Needed", row.after());
-            html.raw("</tr>\n");
-        }
-        html.raw("</tbody></table></div></div>\n");
+        });
+        html.raw("</div>\n");
     }
 
     /// One row for each entry that differs between before and after.

@@ -7,6 +7,7 @@ import io.faultline.report.metric.Statistic;
 import io.faultline.report.text.Quantity;
 import io.faultline.scenario.sweep.SweepCells.Found;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /// Renders the latency percentile tables of a sweep's HTML report. Each cell's percentiles are
@@ -47,19 +48,11 @@ record LatencyTables(List<Found> cells, List<String> metrics) {
     private void table(String metric, Html html) {
         html.raw("<div class=\"card\">");
         html.element("h3", metric);
-        html.raw("<div class=\"scroll\" tabindex=\"0\"><table class=\"matrix\"><thead><tr>");
-        cells.getFirst().cell().values().sequencedKeySet().forEach(path -> head(path, html));
-        head("samples", html);
-        COLUMNS.forEach(statistic -> head(statistic.toString(), html));
-        html.raw("</tr></thead><tbody>\n");
-        cells.stream()
-                .limit(MOST_ROWS)
-                .forEach(found -> {
-                    if (found.pooled().get(metric) instanceof Samples samples) {
-                        row(found, samples, html);
-                    }
-                });
-        html.raw("</tbody></table></div>");
+        var shown = new ArrayList<>(cells.subList(0, Math.min(MOST_ROWS, cells.size())));
+        shown.removeIf(found -> !(found.pooled().get(metric) instanceof Samples));
+        var table = html.matrix(shown).columns(cells.getFirst().cell().values().sequencedKeySet());
+        table.columns(List.of("samples")).columns(COLUMNS);
+        table.rows(found -> row(found, (Samples) found.pooled().get(metric), html));
         if (cells.size() > MOST_ROWS) {
             html.element(
                     "p",
@@ -70,14 +63,8 @@ record LatencyTables(List<Found> cells, List<String> metrics) {
     }
 
     private static void row(Found found, Samples samples, Html html) {
-        html.raw("<tr>");
-        found.cell()
-                .values()
-                .sequencedValues()
-                .forEach(value -> {
-                    html.write("<th scope=\"row\">%s</th>", value);
-                });
-        html.write("<td class=\"gap\">%s</td>", Quantity.count(samples.count()));
+        found.cell().values().sequencedValues().forEach(html::rowHeading);
+        html.cell("gap", Quantity.count(samples.count()));
         for (var statistic : COLUMNS) {
             var value = samples.value(statistic);
             html.element(
@@ -86,10 +73,5 @@ record LatencyTables(List<Found> cells, List<String> metrics) {
                             ? "–"
                             : Quantity.time(Math.round(value.getAsDouble())));
         }
-        html.raw("</tr>\n");
-    }
-
-    private static void head(String text, Html html) {
-        html.write("<th scope=\"col\">%s</th>", text);
     }
 }

@@ -113,30 +113,20 @@ public record SensitivityTable(SequencedMap<String, Sensitivity> numbers) {
                 " setting, alone or in interaction with others. All cells use the same seeds, so"
                         + " a");
         html.raw(" setting that has no effect explains none of it.</p>\n");
-        html.raw("<div class=\"card\"><div class=\"scroll\" tabindex=\"0\">");
-        html.raw("<table class=\"matrix\"><thead><tr><td class=\"gap\"></td>");
+        html.raw("<div class=\"card\">");
         var shown = numbers.entrySet().stream().limit(MOST_COLUMNS).toList();
-        shown.forEach(it -> cell("th scope=\"col\"", it.getKey(), html));
-        html.raw("</tr></thead><tbody>\n");
-        for (var setting : settings()) {
-            html.raw("<tr>");
-            cell("th scope=\"row\"", setting, html);
+        var table = html.matrix(settings()).corner();
+        table.columns(shown.stream().map(Map.Entry::getKey).toList());
+        table.rows(setting -> {
+            html.rowHeading(setting);
             for (var number : shown) {
                 double share = share(number, setting);
                 var shade = share == 0 ? "gap" : CampaignHtml.shade(share);
-                cell("td class=\"" + shade + "\"", written(number.getValue(), setting), html);
+                html.cell(shade, written(number.getValue(), setting));
             }
-            html.raw("</tr>\n");
-        }
-        html.raw("</tbody></table></div>");
+        });
         together().forEach(sentence -> html.element("p", sentence));
         html.raw("</div>\n");
-    }
-
-    private static void cell(String tag, String text, Html html) {
-        html.raw("<" + tag + ">");
-        html.text(text);
-        html.raw("</" + tag.substring(0, 2) + ">");
     }
 
     public JsonObject json() {

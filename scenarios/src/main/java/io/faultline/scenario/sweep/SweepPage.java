@@ -17,6 +17,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Renders `sweep.html`, the HTML report of a parameter sweep. Each metric that differs between
 /// cells gets a line chart if one setting is varied, or a heat map if two are; a table lists the
@@ -265,15 +267,14 @@ public record SweepPage(
         html.raw("</figcaption>");
         var title = shown.name() + " by " + paths().getFirst();
         html.raw(new SweepChart(title, shown.scale(), points).svg());
-        html.raw("<details><summary>Values</summary><table class=\"numbers\"><tbody>\n");
-        for (var point : points) {
-            html.raw("<tr>");
+        html.raw("<details><summary>Values</summary>");
+        var table = html.table("numbers", points).narrow();
+        table.rows(point -> {
             html.element("td", point.label());
             html.number("", shown.scale().text(point.mean()));
             html.number("", interval(shown.scale(), point.low(), point.high()));
-            html.raw("</tr>\n");
-        }
-        html.raw("</tbody></table></details></figure>\n");
+        });
+        html.raw("</details></figure>\n");
     }
 
     private static void title(Shown shown, Html html) {
@@ -299,23 +300,16 @@ public record SweepPage(
         }
         html.raw("<div class=\"card\">");
         title(shown, html);
-        html.raw("<div class=\"scroll\" tabindex=\"0\"><table class=\"matrix\"><caption>");
-        html.text(paths().get(0) + " ↓   " + paths().get(1) + " →");
-        html.raw("</caption><thead><tr><td class=\"gap\"></td>");
-        for (var column : values(1)) {
-            html.write("<th scope=\"col\">%s</th>", column);
-        }
-        html.raw("</tr></thead><tbody>\n");
-        for (var row : values(0)) {
-            html.raw("<tr>");
-            html.write("<th scope=\"row\">%s</th>", row);
+        var table = html.matrix(values(0)).corner().columns(values(1));
+        table.caption(paths().get(0) + " ↓   " + paths().get(1) + " →");
+        table.rows(row -> {
+            html.rowHeading(row);
             for (var column : values(1)) {
                 var cell = Optional.ofNullable(byValues.get(List.of(row, column)));
                 cell(shown, cell.flatMap(shown.means()::get), html);
             }
-            html.raw("</tr>\n");
-        }
-        html.raw("</tbody></table></div></div>\n");
+        });
+        html.raw("</div>\n");
     }
 
     private static void cell(Shown shown, Optional<Shown.Point> at, Html html) {
@@ -336,39 +330,24 @@ public record SweepPage(
     private void table(List<Shown> shown, Html html) {
         CampaignHtml.section("Cells", html);
         var columns = shown.subList(0, Math.min(MOST_COLUMNS, shown.size()));
-        html.raw("<div class=\"card\"><div class=\"scroll\" tabindex=\"0\">");
-        html.raw("<table class=\"matrix\"><thead><tr>");
-        paths().forEach(path -> head(path, html));
-        for (var answer : Answer.values()) {
-            head(Kind.name(answer), html);
-        }
-        columns.forEach(column -> head(column.name(), html));
-        html.raw("</tr></thead><tbody>\n");
-        int position = 0;
-        for (var found : cells.all().subList(0, Math.min(MOST_ROWS, cells.all().size()))) {
-            html.raw("<tr>");
-            found.cell()
-                    .values()
-                    .sequencedValues()
-                    .forEach(value -> {
-                        html.write("<th scope=\"row\">%s</th>", value);
-                    });
+        html.raw("<div class=\"card\">");
+        var rows = cells.all().subList(0, Math.min(MOST_ROWS, cells.all().size()));
+        var table = html.matrix(rows).columns(paths());
+        table.columns(Stream.of(Answer.values()).map(Kind::name).toList());
+        table.columns(columns.stream().map(Shown::name).toList());
+        var positions = IntStream.range(0, MOST_ROWS).iterator(); // among the cells that ran
+        table.rows(found -> {
+            found.cell().values().sequencedValues().forEach(html::rowHeading);
             if (found.cell().isSkipped()) {
-                html.raw("<td class=\"gap\" colspan=\"" + (3 + columns.size()) + "\">skipped: ");
-                html.text(found.cell().skipped());
-                html.raw("</td></tr>\n");
-                continue;
+                html.write(
+                        "<td class=\"gap\" colspan=\"%s\">skipped: %s</td>",
+                        3 + columns.size(), found.cell().skipped());
+                return;
             }
-            for (var answer : Answer.values()) {
-                html.raw("<td class=\"gap\">" + found.count(answer) + "</td>");
-            }
-            for (var column : columns) {
-                cell(column, column.means().get(position), html);
-            }
-            position++;
-            html.raw("</tr>\n");
-        }
-        html.raw("</tbody></table></div>");
+            Stream.of(Answer.values()).map(found::count).forEach(it -> html.cell("gap", it));
+            int position = positions.nextInt();
+            columns.forEach(column -> cell(column, column.means().get(position), html));
+        });
         if (cells.all().size() > MOST_ROWS) {
             html.element(
                     "p",
@@ -377,10 +356,6 @@ public record SweepPage(
                             + "; see cells.csv.");
         }
         html.raw("</div>\n");
-    }
-
-    private static void head(String text, Html html) {
-        html.write("<th scope=\"col\">%s</th>", text);
     }
 
     private void commands(Html html) {

@@ -115,38 +115,21 @@ record TuningPage(
     }
 
     private void table(List<TuningCandidate> rows, Html html) {
-        html.raw("<div class=\"scroll\" tabindex=\"0\"><table class=\"matrix\"><thead><tr>");
-        html.raw("<td class=\"gap\"></td>");
-        tuning.today().cell().values().sequencedKeySet().forEach(path -> head(path, html));
-        report.judged().forEach(figure -> head(figure.name(), html));
-        html.raw("</tr></thead><tbody>\n");
-        for (var trial : rows) {
-            html.raw("<tr>");
-            html.write("<th scope=\"row\">%s</th>", name(trial));
-            trial.cell().values().sequencedValues().forEach(value -> cell("gap", value, html));
+        var table = html.matrix(rows).corner().columns(tuning.today().cell().values().keySet());
+        table.columns(report.judged().stream().map(ComparedMetric::name).toList());
+        table.rows(trial -> {
+            html.rowHeading(name(trial));
+            trial.cell().values().sequencedValues().forEach(it -> html.cell("gap", it));
             for (var figure : report.judged()) {
                 boolean isMissed =
                         plan().goals().stream()
                                 .filter(goal -> goal.figure().equals(figure))
                                 .anyMatch(goal -> !goal.isReached(trial));
-                cell(
-                        isMissed ? "no" : "h-1",
-                        TuningReport.written(figure, trial.value(figure)),
-                        html);
+                var value = TuningReport.written(figure, trial.value(figure));
+                html.cell(isMissed ? "no" : "h-1", value);
             }
-            html.raw("</tr>\n");
-        }
-        html.raw("</tbody></table></div>\n");
-    }
-
-    private static void head(String text, Html html) {
-        html.write("<th scope=\"col\">%s</th>", text);
-    }
-
-    private static void cell(String kind, String text, Html html) {
-        html.raw("<td class=\"" + kind + "\">");
-        html.text(text);
-        html.raw("</td>");
+        });
+        html.raw("\n");
     }
 
     private void proof(HoldoutValidation proof, Html html) {
@@ -155,19 +138,13 @@ record TuningPage(
                 "<p class=\"look\">%s</p>",
                 "The best and the current settings were compared on %s that tuning did not use. Runs are paired by seed."
                         .formatted(Quantity.count(plan().confirming().count(), "fresh seed")));
-        html.raw("\n<div class=\"card\"><div class=\"scroll\" tabindex=\"0\">");
-        html.raw("<table class=\"matrix\"><thead><tr><td class=\"gap\"></td>");
-        TuningReport.COLUMNS.forEach(column -> head(column, html));
-        html.raw("</tr></thead><tbody>\n");
-        for (var difference : proof.differences()) {
-            html.raw("<tr>");
-            html.write("<th scope=\"row\">%s</th>", difference.figure().name());
-            for (var text : report.row(proof, difference)) {
-                cell("gap", text, html);
-            }
-            html.raw("</tr>\n");
-        }
-        html.raw("</tbody></table></div></div>\n");
+        html.raw("\n<div class=\"card\">");
+        var table = html.matrix(proof.differences()).corner().columns(TuningReport.COLUMNS);
+        table.rows(difference -> {
+            html.rowHeading(difference.figure().name());
+            report.row(proof, difference).forEach(it -> html.cell("gap", it));
+        });
+        html.raw("</div>\n");
         report.judged().stream()
                 .filter(figure -> figure.unit() == ComparedMetric.Unit.TIME)
                 .forEach(figure -> histogram(proof, figure, html));

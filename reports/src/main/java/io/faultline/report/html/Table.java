@@ -1,0 +1,91 @@
+package io.faultline.report.html;
+
+import java.util.List;
+import java.util.function.Consumer;
+
+/// Builds an HTML table with one row for each item, by default in a container that scrolls
+/// sideways. Start with [Html#table] or [Html#matrix], add the headings, and write the [#rows].
+public final class Table<T> {
+
+    private final Html html;
+    private final Iterable<T> items;
+    private final Html head = Html.part();
+    private final Html caption = Html.part();
+    private String attributes;
+    private String container = "<div class=\"scroll\">";
+
+    Table(Html html, String classes, Iterable<T> items) {
+        this.html = html;
+        this.items = items;
+        attributes = classes.isEmpty() ? "" : " class=\"" + classes + "\"";
+    }
+
+    /// Lets the keyboard scroll the table.
+    public Table<T> focusable() {
+        container = "<div class=\"scroll\" tabindex=\"0\">";
+        return this;
+    }
+
+    /// Limits the height of a long table, which scripts find by its id.
+    public Table<T> tall(String id) {
+        container = "<div class=\"scroll tall\">";
+        attributes += " id=\"" + id + "\"";
+        return this;
+    }
+
+    /// Omits the container, for a table that always fits.
+    public Table<T> narrow() {
+        container = "";
+        return this;
+    }
+
+    public Table<T> caption(String text) {
+        caption.element("caption", text);
+        return this;
+    }
+
+    /// Adds columns of text.
+    public Table<T> text(String... headings) {
+        return headings("<th>%s</th>", List.of(headings));
+    }
+
+    /// Adds columns of numbers, whose cells are written by [Html#number].
+    public Table<T> numbers(String... headings) {
+        return headings("<th class=\"number\">%s</th>", List.of(headings));
+    }
+
+    /// Adds the empty cell above the row headings of a matrix.
+    public Table<T> corner() {
+        return headings("<td class=\"gap\">%s</td>", List.of(""));
+    }
+
+    /// Adds columns of a matrix.
+    public Table<T> columns(Iterable<?> headings) {
+        return headings("<th scope=\"col\">%s</th>", headings);
+    }
+
+    private Table<T> headings(String markup, Iterable<?> headings) {
+        headings.forEach(heading -> head.write(markup, heading));
+        return this;
+    }
+
+    /// Writes the table, given a writer for the cells of one row.
+    public void rows(Consumer<T> cells) {
+        body(
+                "\n",
+                item -> {
+                    html.raw("<tr>");
+                    cells.accept(item);
+                    html.raw("</tr>\n");
+                });
+    }
+
+    /// Writes the table, given the markup before the first row and a writer for whole rows.
+    public void body(String start, Consumer<T> row) {
+        html.raw(container + "<table" + attributes + ">" + caption);
+        html.raw(head.toString().isEmpty() ? "" : "<thead><tr>" + head + "</tr></thead>");
+        html.raw("<tbody>" + start);
+        items.forEach(row);
+        html.raw(container.isEmpty() ? "</tbody></table>" : "</tbody></table></div>");
+    }
+}
