@@ -1,0 +1,13 @@
+apiVersion: faultline/v2
+name: killed-while-busy-fixed
+about: health checks are answered beside requests, so a slow node is not killed
+topology: { partitions: 3, network: { latency: 1ms } }
+protocol:
+  healthChecks: { path: beside, restart: 20s }
+workload: { rate: 100/s, service: 5ms }
+phases: { warmup: 10s, chaos: 2m }
+faults:
+  - during: 10s..90s
+    slow-node: { nodes: [n1], factor: 10 }
+expect:
+  never: [self-inflicted-outage]

@@ -1,0 +1,28 @@
+# failures/unwatched-zone with five watchers each, one more than a zone has nodes.
+apiVersion: faultline/v2
+name: unwatched-zone-fixed
+about: each node is watched from another zone, too, so a lost zone is noticed in time
+topology:
+  partitions: 12
+  zones: 3
+  startJitter: 0ms..400ms
+  network: { latency: 1ms..5ms }
+  inStep: true
+protocol:
+  detector:
+    kind: heartbeat-timeout
+    heartbeat: 500ms
+    suspect: 2s
+    failure: 5s
+    watch: { kind: ring, neighbours: 5 }
+  recovery: { stops: all, starts: any }
+phases: { chaos: 50s, quiet: 20s }
+faults:
+  - during: 5s..48s
+    crash: { nodes: { zones: [z1] } }
+observe: { messages: false }
+expect:
+  tolerates: [redistribution-at-rest, live-owners]
+  sometimes: [partition-failed]
+thresholds:
+  detection.latency: ["max<6s"]

@@ -1,0 +1,23 @@
+# A zone fails as a whole: machines, racks and zones share power and switches, so failures come in groups (Ford et
+# al., Availability in Globally Distributed Storage Systems, OSDI 2010). Of two zones, one always holds half of the
+# nodes or more, and nothing can be decided without it.
+apiVersion: faultline/v2
+name: zone-outage
+about: one of two zones is lost, and half of the shards are no majority, so nothing is recovered
+topology:
+  partitions: 12
+  zones: 2
+  startJitter: 0ms..400ms
+  network: { latency: 1ms..5ms }
+  inStep: true
+protocol:
+  detector: { kind: heartbeat-timeout, heartbeat: 500ms, suspect: 2s, failure: 5s }
+  recovery: { stops: all, starts: any }
+phases: { chaos: 70s, quiet: 30s }
+faults:
+  - during: 3s..63s
+    crash: { nodes: { zones: [z1], role: any } }
+observe: { messages: false }
+expect:
+  never: [quorum-loss]
+  sometimes: [partition-failed]

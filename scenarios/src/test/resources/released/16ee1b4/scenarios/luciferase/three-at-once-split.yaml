@@ -1,0 +1,40 @@
+# Test 11 of 18 in Phase45E2EValidationTest of Luciferase (github.com/Hellblazer/Luciferase): partitions 0, 1
+# and 2 of 6 fail together behind a split of the network, which in the test is a flag that nobody reads; that
+# split brain is avoided is asserted, by a constant. Half of all is no majority, so with the quorum wired as
+# documented nobody is recovered; the test passes because it wires none.
+apiVersion: faultline/v2
+name: three-at-once-split
+about: half of six partitions are cut off; the quorum keeps the other half from taking over
+topology: { partitions: 6 }
+protocol:
+  suspicion: { policy: confirming, confirm: 1s }
+  recovery: { maxConcurrent: 3, lockTimeout: 30s }
+phases: { chaos: 10s }
+faults:
+  - at: 0s
+    network-split: { groups: [[n0, n1, n2]] }
+script:
+  - at: 0s
+    report: { partitions: [P0, P1, P2] }
+  - at: 50ms
+    report: { partitions: [P0, P1, P2] }
+expect:
+  sometimes: [recovery-escalated]
+  observed:
+    - { at: 50ms, status-changed: { partition: P0, to: suspected } }
+    - { at: 50ms, status-changed: { partition: P1, to: suspected } }
+    - { at: 50ms, status-changed: { partition: P2, to: suspected } }
+    - { at: 50ms, quorum-lost: { active: 3, total: 6 } }
+    - { at: 1050ms, status-changed: { partition: P0, to: failed } }
+    - { at: 1050ms, quorum-judged: { partition: P0, state: 3, active: 3, in-progress: 0, total: 6 } }
+    - { at: 1050ms, status-changed: { partition: P1, to: failed } }
+    - { at: 1050ms, quorum-judged: { partition: P1, state: 3, active: 3, in-progress: 0, total: 6 } }
+    - { at: 1050ms, status-changed: { partition: P2, to: failed } }
+    - { at: 1050ms, quorum-judged: { partition: P2, state: 3, active: 3, in-progress: 0, total: 6 } }
+    - { count: 3, escalated: { cause: quorum-lost } }
+    - { count: 0, phase-entered: {} }
+    - { count: 0, status-changed: { to: healthy } }
+    - { count: 3, partition-down: {} }
+thresholds:
+  quorum.losses: ["=3"]
+  attempts: ["=0"]

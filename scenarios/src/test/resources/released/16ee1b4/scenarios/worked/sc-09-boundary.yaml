@@ -1,0 +1,17 @@
+apiVersion: faultline/v2
+name: sc-09-boundary
+about: suspicion that has stood for a nanosecond less than the confirmation time is no failure yet
+topology: { partitions: 3 }
+protocol:
+  suspicion: { policy: confirming, confirm: 1s }
+  recovery: { stops: all }
+phases: { chaos: 15s }
+script:
+  - at: 10s
+    report: { partitions: [P1], times: 2 }
+expect:
+  observed:
+    - { at: 10s, status-changed: { partition: P1, to: suspected } }
+    - { between: 10s..10999999999ns, count: 0, status-changed: { to: failed } }
+    - { at: 11s, status-changed: { partition: P1, to: failed, reason: confirmed } }
+    - { count: 1, status-changed: { to: failed } }

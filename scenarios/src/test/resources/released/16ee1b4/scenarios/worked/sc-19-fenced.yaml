@@ -1,0 +1,16 @@
+apiVersion: faultline/v2
+name: sc-19-fenced
+about: a primary that was only paused is fenced before it serves again
+topology: { partitions: 3, network: { latency: 0ms }, buckets: { count: 3 }, inStep: true }
+protocol:
+  detector: { kind: heartbeat-timeout, heartbeat: 5s, suspect: 9s, failure: 14s, check: 5s }
+  recovery: { strategy: { kind: failover, fencing: epoch }, stops: all }
+phases: { chaos: 150s }
+faults:
+  - during: 102s..118s
+    pause: { nodes: [n0] }
+expect:
+  observed:
+    - { at: 120s, bucket-taken: { bucket: 0, partition: P1 } }
+thresholds:
+  stale.time: ["count=0"]

@@ -1,0 +1,26 @@
+# n3 is cut off for 17 seconds and declared failed. The recovery's probe to n3 is lost and is retransmitted after 200
+# ms, 400 ms and so on, as in TCP (RFC 6298, rule 5.5: back off the timer). When the network heals, the next
+# retransmission is 12 seconds away. The configured timeouts do not bound this delay: it far exceeds their sum.
+apiVersion: faultline/v2
+name: slow-reconnection
+about: after a network split, retransmission backoff delays recovery
+topology:
+  partitions: 12
+  startJitter: 0ms..400ms
+  network: { latency: 1ms..5ms, retransmit: 200ms }
+  inStep: true
+protocol:
+  detector: { kind: heartbeat-timeout, heartbeat: 500ms, suspect: 2s, failure: 4s }
+  recovery:
+    attempts: 2
+    pauseTimeout: 500ms
+    transfer: {}
+    stops: all
+phases: { chaos: 60s, quiet: 40s }
+faults:
+  - during: 3s..20s
+    isolation: { nodes: [n3] }
+observe: { messages: false }
+expect:
+  never: [slow]
+  sometimes: [recovery-completed]

@@ -1,0 +1,21 @@
+# The shards are the consumers of a group. One consumer needs seven minutes for a message, does not poll meanwhile, and
+# is removed from the group after five. When it rejoins, it starts over.
+# For the incident, see './faultline museum show aiokafka-rebalance'.
+apiVersion: faultline/v2
+name: aiokafka-rebalance
+about: a message takes seven minutes, its consumer is removed after five, and the group rebalances forever
+params: { poll: 5m }
+topology: { partitions: 4, startJitter: 0s..10s, network: { latency: 1ms..5ms }, inStep: true }
+protocol:
+  detector: { kind: heartbeat-timeout, heartbeat: 3s, suspect: $poll, failure: $poll }
+  quorum: ungated
+  recovery: { stops: all }
+workload: { rate: 1/m, service: 20s, discipline: queue }
+phases: { warmup: 5m, chaos: 10m, quiet: 80m }
+faults:
+  - at: 1m
+    slow-node: { nodes: [n1], factor: 21 }
+observe: { messages: false }
+expect:
+  tolerates: [no-false-failure, live-owners, redistribution-at-rest]
+  never: [recovery-livelock]

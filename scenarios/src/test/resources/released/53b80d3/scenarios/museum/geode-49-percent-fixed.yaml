@@ -1,0 +1,18 @@
+# museum/geode-49-percent, but a quorum requires more than half.
+apiVersion: faultline/v2
+name: geode-49-percent-fixed
+about: half is not a majority, so neither half of a split network continues alone
+topology: { partitions: 4, startJitter: 0ms..400ms, network: { latency: 1ms..5ms }, inStep: true }
+protocol:
+  detector: { kind: heartbeat-timeout, heartbeat: 500ms, suspect: 2s, failure: 5s }
+  suspicion: { healing: by-heartbeat }
+  quorum: strict-majority
+  handlers: { A: n0, B: n3 }
+phases: { chaos: 20s, quiet: 20s }
+faults:
+  - during: 3s..18s
+    network-split: { groups: [[n0, n1, coordinator], [n2, n3]] }
+observe: { messages: false }
+expect:
+  tolerates: [no-split-brain, no-false-failure, no-premature-escalation, quorum-in-truth, live-owners]
+  never: [split-brain]

@@ -1,0 +1,23 @@
+# The shards are brokers, and the coordinator is ZooKeeper. Occasionally a broker cannot reach ZooKeeper for about ten
+# seconds. At the end, one broker really crashes.
+# For the incident, see './faultline museum show kafka-zookeeper'.
+apiVersion: faultline/v2
+name: kafka-zookeeper
+about: the network occasionally fails for several seconds, and healthy brokers lose their ZooKeeper sessions
+topology: { partitions: 6, startJitter: 0s..2s, network: { latency: 1ms..5ms }, inStep: true }
+protocol:
+  detector: { kind: session, heartbeat: 2s, timeout: 6s, tick: 2s }
+  suspicion: { healing: by-heartbeat }
+  quorum: ungated
+  recovery: { stops: all, starts: any }
+phases: { chaos: 10m, quiet: 1m }
+faults:
+  - every: 1m
+    for: 8s..12s
+    within: 0s..9m
+    isolation: { nodes: { mode: one } }
+  - at: 570s
+    crash: { partitions: [P3] }
+observe: { messages: false }
+expect:
+  always: [no-unnecessary-failure]

@@ -1,0 +1,12 @@
+apiVersion: faultline/v2
+name: sc-27-apart
+about: each of three replicas is in a different zone, so two survive the loss of any zone
+topology: { partitions: 6, zones: 3, network: { latency: 1ms } }
+protocol: { replication: { keys: 1, apart: zone } }
+phases: { chaos: 4s }
+faults:
+  - { at: 1s, crash: { nodes: { zones: [z0] } } }
+script:
+  - { at: 2s, write-key: { key: 0 } }
+thresholds:
+  writes.failed: ["=0"]

@@ -1,0 +1,32 @@
+# Reports are local, so the latency does not affect suspicion or failure. It affects the pause: the request is sent at
+# 1050 ms, and the responses arrive 200 ms later.
+apiVersion: faultline/v2
+name: sc-28-latency-100
+about: with 100 ms of extra latency, a recovery starts 200 ms later, after the round trip of the pause request
+topology: { partitions: 5 }
+protocol:
+  suspicion: { policy: confirming, confirm: 1s }
+  recovery: { maxConcurrent: 3, stops: all }
+phases: { chaos: 10s }
+faults:
+  - at: 0s
+    message-delay: { extra: 100ms }
+script:
+  - at: 0s
+    report: { partitions: [P0] }
+  - at: 50ms
+    report: { partitions: [P0] }
+expect:
+  sometimes: [recovery-completed]
+  observed:
+    - { at: 50ms, status-changed: { partition: P0, to: suspected } }
+    - { at: 1050ms, status-changed: { partition: P0, to: failed } }
+    - { at: 1250ms, quiesced: { waited: 200ms } }
+    - { at: 1250ms, phase-entered: { partition: P0, phase: detecting } }
+    - { at: 1475ms, phase-entered: { partition: P0, phase: complete } }
+    - { at: 1475ms, status-changed: { partition: P0, to: healthy } }
+    - { count: 3, status-changed: {} }
+thresholds:
+  suspicion.latency: ["max=50ms", "max<100ms"]
+  recovery.latency: ["max=425ms", "max<1950ms"]
+  message.delay: ["min=100ms", "max=100ms"]

@@ -1,0 +1,31 @@
+# With this seed, one response to the pause request is lost once: 50 + 1000 + 200 + 225 ms.
+apiVersion: faultline/v2
+name: sc-28-loss-10
+about: a lost pause response costs as much as a lost pause request; doubling the loss rate makes the delay likelier, not longer
+seed: 6
+topology: { partitions: 5 }
+protocol:
+  suspicion: { policy: confirming, confirm: 1s }
+  recovery: { maxConcurrent: 3, stops: all }
+phases: { chaos: 10s }
+faults:
+  - at: 0s
+    message-loss: { chance: 10% }
+script:
+  - at: 0s
+    report: { partitions: [P0] }
+  - at: 50ms
+    report: { partitions: [P0] }
+expect:
+  sometimes: [recovery-completed, message-lost]
+  observed:
+    - { count: 0, at: 1050ms, message-dropped: { message: pause } }
+    - { count: 1, at: 1050ms, message-dropped: { message: quiesced } }
+    - { at: 1050ms, status-changed: { partition: P0, to: failed } }
+    - { at: 1250ms, quiesced: { waited: 200ms } }
+    - { count: 1, at: 1475ms, phase-entered: { phase: complete } }
+    - { count: 1, at: 1475ms, status-changed: { to: healthy } }
+    - { count: 3, status-changed: {} }
+thresholds:
+  suspicion.latency: ["max=50ms", "max<100ms"]
+  recovery.latency: ["max=425ms", "max<3950ms"]
