@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.scenario.ServerScenarios;
 
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,7 +23,9 @@ import java.util.stream.Stream;
 
 /// Every command that reads a scenario or its results works on a model, on adapters, on a Java
 /// program and on a native program, or says why it does not apply. Each of the four scenarios
-/// violates an expectation because of one crash.
+/// violates an expectation because of one crash. The commands that make many runs are tested only
+/// in validation.
+@Tag("commands")
 class EveryCommandTest {
 
     private static final Path SCENARIOS = Path.of("src/test/resources/subjects");
@@ -77,7 +80,12 @@ class EveryCommandTest {
 
     @TestFactory
     Stream<DynamicTest> aCommandWorksOrSaysWhyItDoesNotApply() {
-        return SUBJECTS.stream().flatMap(subject -> rows().map(row -> test(subject, row)));
+        var rows =
+                rows().takeWhile(row ->
+                                Boolean.getBoolean("validation")
+                                        || !row.command().startsWith("search"))
+                        .toList();
+        return SUBJECTS.stream().flatMap(subject -> rows.stream().map(row -> test(subject, row)));
     }
 
     /// The default costs count the mistakes of a failure detector, which adapters do not have.
