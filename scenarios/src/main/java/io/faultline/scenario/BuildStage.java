@@ -62,9 +62,8 @@ final class BuildStage {
         var programs = given.withMainClasses();
         programs.programs().forEach(this::checkMainClass);
         failOnProblems();
-        if (resolve(
-                () -> Libraries.of(programs.libraries()).stream(),
-                places.of("programs.libraries"))) {
+        var shared = programs.libraries();
+        if (resolve(() -> Libraries.of(shared).stream(), places.of("programs.libraries"))) {
             for (var code : programs.code()) {
                 code.allVersions().forEach(this::buildCode);
                 checkAgents(code, programs.launch(code.name()));
@@ -119,16 +118,11 @@ final class BuildStage {
 
     private void checkAgents(ProgramCode code, ProgramLaunch launch) {
         var own = "programs." + code.name();
-        var place =
-                first(
-                        Stream.of(
-                                own + ".jvmOptions",
-                                own + ".environment",
-                                "programs.jvmOptions",
-                                own));
+        var paths = Stream.of(own + ".jvmOptions", own + ".environment", "programs.jvmOptions");
+        var place = first(paths).orElse(places.near(own));
         code.allVersions()
                 .flatMap(version -> version.agentMistake(launch).stream())
-                .forEach(problem -> problems.add(place.orElseThrow(), problem));
+                .forEach(problem -> problems.add(place, problem));
     }
 
     /// Returns whether Maven could resolve all libraries.

@@ -252,17 +252,8 @@ public record Programs(
 
     /// The same programs with their code already built. Each then has its own class path.
     public Programs with(PreparedPrograms prepared) {
-        return new Programs(
-                Optional.empty(),
-                List.of(),
-                preemptEvery,
-                stepTime,
-                enableAssertions,
-                jvmOptions,
-                startDate,
-                fileSystem,
-                varyLoad,
-                prepared.settings());
+        var own = RecordCopier.in(this, "classPath", Optional.empty(), "libraries", List.of());
+        return RecordCopier.in(own, "programs", prepared.settings());
     }
 
     /// Returns the source file of a program's main class, or else of a program that it inherits

@@ -19,7 +19,7 @@ import com.tngtech.archunit.library.dependencies.SliceRule;
 import io.faultline.scenario.program.ProgramCode;
 import io.faultline.scenario.program.ProgramDirectories;
 import io.faultline.scenario.program.ProgramSettings;
-import io.faultline.scenario.program.ServiceClassPath;
+import io.faultline.scenario.program.ServiceProgram;
 import io.faultline.toolchain.Libraries;
 import io.faultline.toolchain.ProjectModules;
 import io.faultline.toolchain.SourceFile;
@@ -156,7 +156,7 @@ class ArrowsTest {
                         Libraries.class,
                         ProjectModules.class,
                         SourceFile.class,
-                        ServiceClassPath.class,
+                        ServiceProgram.class,
                         ProgramDirectories.class)
                 .check(CLASSES);
     }

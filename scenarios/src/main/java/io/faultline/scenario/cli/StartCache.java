@@ -2,6 +2,7 @@ package io.faultline.scenario.cli;
 
 import io.faultline.scenario.Catalogue;
 import io.faultline.scenario.index.ResultsIndex;
+import io.faultline.toolchain.CacheEntry;
 
 import java.io.File;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -74,18 +74,10 @@ record StartCache(Path file, Path jar) {
                 new ResultsIndex(folder).write();
                 return code;
             } finally {
-                delete(folder);
+                CacheEntry.delete(folder);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        }
-    }
-
-    private static void delete(Path folder) throws IOException {
-        try (var files = Files.walk(folder)) {
-            for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
         }
     }
 

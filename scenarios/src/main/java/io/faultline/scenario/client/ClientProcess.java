@@ -5,6 +5,7 @@ import io.faultline.model.Part;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.runtime.ProcessSpec;
 import io.faultline.scenario.service.ServiceKind;
+import io.faultline.toolchain.BundledClasses;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -50,7 +51,7 @@ public final class ClientProcess {
         var classPath = new ArrayList<>(DriverClassPath.of(client, services));
         load.ifPresent(profile -> {
             process.add("load", profile.text(0));
-            classPath.add(DriverClassPath.pacing());
+            classPath.add(BundledClasses.clients());
         });
         if (probes) {
             process.add("probes", true);

@@ -6,12 +6,9 @@ import com.jayway.jsonpath.JsonPath;
 import io.faultline.driver.ClientDriver;
 import io.faultline.scenario.program.ClassPath;
 import io.faultline.scenario.service.ServiceKind;
+import io.faultline.toolchain.BundledClasses;
 import io.faultline.toolchain.Libraries;
-import io.faultline.toolchain.SourceFile;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -66,20 +63,11 @@ public final class DriverClassPath {
                 .map(library -> new Libraries(List.of(library)));
     }
 
-    /// The directory with [io.faultline.client.Pacing].
-    static Path pacing() {
-        try {
-            return SourceFile.clients();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
     private static Path location(String name) {
         try {
             var type = Class.forName(name, false, DriverClassPath.class.getClassLoader());
-            return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
-        } catch (ClassNotFoundException | URISyntaxException e) {
+            return BundledClasses.location(type).orElseThrow();
+        } catch (ClassNotFoundException e) {
             throw new IllegalStateException("cannot locate " + name + ", which clients need", e);
         }
     }

@@ -1,5 +1,7 @@
 package io.faultline.scenario.program;
 
+import io.faultline.toolchain.BuildTool;
+
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -147,13 +149,7 @@ public final class InputCopies {
             return directory.endsWith(".git")
                     || directory.endsWith(".gradle")
                     || ProjectView.holdsResults(directory)
-                    || isOutput(directory, "target", "pom.xml")
-                    || isOutput(directory, "build", "build.gradle")
-                    || isOutput(directory, "build", "build.gradle.kts");
-        }
-
-        private static boolean isOutput(Path directory, String name, String buildFile) {
-            return directory.endsWith(name) && Files.exists(directory.resolveSibling(buildFile));
+                    || BuildTool.isOutput(directory);
         }
 
         @Override

@@ -5,7 +5,6 @@ import io.faultline.scenario.format.Names;
 import io.faultline.toolchain.Directories;
 import io.faultline.toolchain.FileMemo;
 import io.faultline.toolchain.MainClasses;
-import io.faultline.toolchain.SourceFile;
 
 import java.io.File;
 import java.io.IOException;
@@ -35,9 +34,7 @@ public record MainClass(String name, List<Path> places) {
 
     /// Whether the class uses Faultline's Java clients, and its class path does not contain them.
     public boolean lacksClients() {
-        return find(name)
-                        .filter(it -> MainClasses.refersTo(it, SourceFile.CLIENTS + "/"))
-                        .isPresent()
+        return find(name).filter(it -> MainClasses.refersTo(it, "io/faultline/client/")).isPresent()
                 && find(Entries.class.getName()).isEmpty();
     }
 

@@ -1,15 +1,13 @@
 package io.faultline.scenario.program;
 
 import io.faultline.model.RecordCopier;
+import io.faultline.toolchain.BundledClasses;
 import io.faultline.toolchain.Libraries;
 import io.faultline.toolchain.Project;
 import io.faultline.toolchain.ProjectModules;
 import io.faultline.toolchain.SourceFile;
 
 import java.io.File;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -100,17 +98,12 @@ public record ProgramCode(
                         .or(() -> Libraries.of(shared.libraries(settings)));
     }
 
-    /// Why its source file does not compile or its main class cannot start. A missing source file
-    /// and an invalid class path are reported at their own settings instead.
+    /// Why its command cannot start, its source file does not compile or its main class is wrong.
     public Optional<String> mistake() {
         if (settings.command().isPresent()) {
-            return settings.directory().map(Path::of).filter(Files::notExists).isPresent()
-                    ? Optional.empty()
-                    : new CommandProgram(settings).mistake();
+            return new CommandProgram(settings).mistake();
         }
-        if (settings.service().isPresent()
-                || source.map(Path::of).filter(Files::notExists).isPresent()
-                || !hasValidClassPath()) {
+        if (settings.service().isPresent()) {
             return Optional.empty();
         }
         try {
@@ -126,8 +119,8 @@ public record ProgramCode(
         }
     }
 
-    /// Why an agent cannot start with this code. Invalid options and an invalid class path are
-    /// reported at their own settings instead.
+    /// Why an agent cannot start with this code. Libraries that cannot be resolved are reported at
+    /// their own setting instead.
     public Optional<String> agentMistake(ProgramLaunch launch) {
         try {
             return launch.options().agents().isEmpty()
@@ -135,15 +128,6 @@ public record ProgramCode(
                     : launch.agentMistake(places());
         } catch (IllegalArgumentException _) {
             return Optional.empty();
-        }
-    }
-
-    private boolean hasValidClassPath() {
-        try {
-            places();
-            return true;
-        } catch (IllegalArgumentException _) {
-            return false;
         }
     }
 
@@ -173,7 +157,7 @@ public record ProgramCode(
     }
 
     private String classPath(SourceFile.Compiled compiled) {
-        return Stream.of("" + compiled.classes(), "" + compiled.clients(), givenClassPath())
+        return Stream.of("" + compiled.classes(), "" + BundledClasses.clients(), givenClassPath())
                 .filter(entry -> !entry.isEmpty())
                 .collect(Collectors.joining(File.pathSeparator));
     }
@@ -190,12 +174,8 @@ public record ProgramCode(
 
     /// A build may provide Faultline's Java clients only at compile time.
     private static String withClients(String main, String classPath) {
-        try {
-            return new MainClass(main, ClassPath.of(classPath, "classPath").places()).lacksClients()
-                    ? classPath + File.pathSeparator + SourceFile.clients()
-                    : classPath;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return new MainClass(main, ClassPath.of(classPath, "classPath").places()).lacksClients()
+                ? classPath + File.pathSeparator + BundledClasses.clients()
+                : classPath;
     }
 }

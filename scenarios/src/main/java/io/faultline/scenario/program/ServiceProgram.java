@@ -5,7 +5,12 @@ import io.faultline.model.runtime.NativeLaunch;
 import io.faultline.scenario.format.Literal;
 import io.faultline.scenario.service.NativeServer;
 import io.faultline.scenario.service.ServerSettings;
+import io.faultline.scenario.service.ServiceKind;
+import io.faultline.substitute.Substitute;
+import io.faultline.toolchain.BundledClasses;
+import io.faultline.toolchain.Libraries;
 
+import java.io.File;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,7 +38,7 @@ public final class ServiceProgram {
                 RecordCopier.in(
                         ProgramSettings.of(launch.main()),
                         "classPath",
-                        Optional.of(ServiceClassPath.of(service)),
+                        Optional.of(classPath(service)),
                         "enableAssertions",
                         Optional.of(false),
                         "arguments",
@@ -53,6 +58,20 @@ public final class ServiceProgram {
                         "main",
                         own.main())
                 .besides(own);
+    }
+
+    /// The class path of a service that runs as a Java program: Faultline's substitute or starter
+    /// for it, and its libraries. It shares nothing with the user's programs.
+    ///
+    /// @throws IllegalArgumentException if Maven cannot resolve the libraries
+    static String classPath(ServiceKind service) {
+        var libraries = new Libraries(service.libraries()).classPath();
+        return service.ownPackage()
+                .map(it ->
+                        BundledClasses.extract(Substitute.class, it)
+                                + File.pathSeparator
+                                + libraries)
+                .orElse(libraries);
     }
 
     /// How one host of a service starts, if it runs a real native server.

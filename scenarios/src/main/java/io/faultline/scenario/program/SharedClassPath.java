@@ -25,13 +25,11 @@ public record SharedClassPath(Optional<String> classPath, List<Library> librarie
 
     /// The class path that the scenario specifies for a program, with its libraries.
     Optional<String> specified(ProgramSettings program) {
-        if (program.command().isPresent()) {
+        if (program.isNative()) {
             return Optional.empty();
         }
         if (program.service().isPresent()) {
-            return ServerChoice.real(program).isPresent()
-                    ? Optional.empty()
-                    : program.service().map(ServiceClassPath::of);
+            return program.service().map(ServiceProgram::classPath);
         }
         return joined(
                 program.project()

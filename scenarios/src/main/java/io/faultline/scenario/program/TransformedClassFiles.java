@@ -2,13 +2,12 @@ package io.faultline.scenario.program;
 
 import io.faultline.model.runtime.TransformedClasses;
 import io.faultline.model.runtime.patch.CallRedirector;
+import io.faultline.toolchain.BundledClasses;
 import io.faultline.toolchain.Directories;
 import io.faultline.toolchain.UserCache;
 
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.zip.CRC32C;
 
 /// Builds the JVM option that points a worker JVM at the on-disk cache of instrumented classes
@@ -35,18 +34,11 @@ public final class TransformedClassFiles {
 
     /// Covers the whole jar or directory that contains a class of the transforming code.
     private static String checksumOfModule(Class<?> member) throws IOException {
-        var source = member.getProtectionDomain().getCodeSource();
-        try {
-            var checksum = new CRC32C();
-            for (var file :
-                    Directories.files(Path.of(source.getLocation().toURI()).toRealPath()).stream()
-                            .sorted()
-                            .toList()) {
-                checksum.update(Files.readAllBytes(file));
-            }
-            return Long.toHexString(checksum.getValue());
-        } catch (URISyntaxException e) {
-            throw new IOException(e);
+        var source = BundledClasses.location(member).orElseThrow().toRealPath();
+        var checksum = new CRC32C();
+        for (var file : Directories.files(source).stream().sorted().toList()) {
+            checksum.update(Files.readAllBytes(file));
         }
+        return Long.toHexString(checksum.getValue());
     }
 }

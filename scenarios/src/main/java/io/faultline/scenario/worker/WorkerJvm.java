@@ -2,6 +2,7 @@ package io.faultline.scenario.worker;
 
 import io.faultline.kernel.Progress;
 import io.faultline.scenario.worker.JobMain.Done;
+import io.faultline.toolchain.BundledClasses;
 
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -9,7 +10,6 @@ import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -70,18 +70,9 @@ final class WorkerJvm implements AutoCloseable {
     /// Faultline's own class path, however Faultline was started.
     private static String classPath() {
         var known = System.getProperty("java.class.path");
-        try {
-            var own =
-                    Path.of(
-                            WorkerJvm.class
-                                    .getProtectionDomain()
-                                    .getCodeSource()
-                                    .getLocation()
-                                    .toURI());
-            return own + File.pathSeparator + known;
-        } catch (URISyntaxException e) {
-            return known;
-        }
+        return BundledClasses.location(WorkerJvm.class)
+                .map(own -> own + File.pathSeparator + known)
+                .orElse(known);
     }
 
     private void listen() {

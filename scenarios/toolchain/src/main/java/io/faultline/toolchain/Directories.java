@@ -2,7 +2,6 @@ package io.faultline.toolchain;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.DirectoryIteratorException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,12 +47,10 @@ public final class Directories {
 
     /// The files and directories directly in a directory, in no particular order.
     public static List<Path> entries(Path directory) throws IOException {
-        var entries = new ArrayList<Path>();
-        try (var stream = Files.newDirectoryStream(directory)) {
-            stream.forEach(entries::add);
-        } catch (DirectoryIteratorException e) {
+        try (var entries = Files.list(directory)) {
+            return entries.toList();
+        } catch (UncheckedIOException e) {
             throw e.getCause();
         }
-        return entries;
     }
 }

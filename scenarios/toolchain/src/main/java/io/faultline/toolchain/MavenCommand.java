@@ -1,7 +1,6 @@
 package io.faultline.toolchain;
 
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,7 +25,7 @@ record MavenCommand(List<String> words, Path directory) {
                 Stream.of(
                                 environment.wrapperDirectories().stream(),
                                 Stream.of(Path.of("")),
-                                ownLocation().stream())
+                                BundledClasses.location(MavenCommand.class).stream())
                         .flatMap(it -> it)
                         .map(it -> it.toAbsolutePath().normalize());
         return environment
@@ -48,17 +47,6 @@ record MavenCommand(List<String> words, Path directory) {
             return Files.getOwner(one).equals(Files.getOwner(other));
         } catch (IOException _) {
             return false;
-        }
-    }
-
-    private static Optional<Path> ownLocation() {
-        try {
-            var source = MavenCommand.class.getProtectionDomain().getCodeSource();
-            return Optional.of(source.getLocation().toURI())
-                    .filter(uri -> "file".equals(uri.getScheme()))
-                    .map(Path::of);
-        } catch (URISyntaxException _) {
-            return Optional.empty();
         }
     }
 

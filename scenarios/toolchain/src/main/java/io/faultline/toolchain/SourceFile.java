@@ -1,18 +1,13 @@
 package io.faultline.toolchain;
 
-import io.faultline.client.Entries;
-
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
-import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -40,17 +35,12 @@ public record SourceFile(Path file, List<Path> dependencies) {
 
     private static final String CLASS = ".class";
     private static final String CLASSES = "classes";
-    public static final String CLIENTS = "io/faultline/client";
-
-    /// The result of [#clients], which is checked for damage once in each JVM.
-    private static Path clients;
 
     /// The result of compilation.
     ///
     /// @param main the fully qualified name of the main class
     /// @param classes the directory of the compiled classes
-    /// @param clients the directory of Faultline's client classes
-    public record Compiled(String main, Path classes, Path clients) {}
+    public record Compiled(String main, Path classes) {}
 
     /// Compiles the file, unless the result is cached.
     ///
@@ -59,7 +49,9 @@ public record SourceFile(Path file, List<Path> dependencies) {
         try {
             var root = root();
             var sources = sources(root);
-            var places = Stream.concat(Stream.of(clients()), dependencies.stream()).toList();
+            var places =
+                    Stream.concat(Stream.of(BundledClasses.clients()), dependencies.stream())
+                            .toList();
             var key = new StringBuilder(file + "\n" + places + "\n" + Runtime.version());
             for (var source : sources) {
                 key.append('\n').append(source).append('\n').append(Files.readString(source));
@@ -75,7 +67,7 @@ public record SourceFile(Path file, List<Path> dependencies) {
                                             places,
                                             Files.createDirectory(to.resolve(CLASSES))))
                             .resolve(CLASSES);
-            return new Compiled(main(classes), classes, clients());
+            return new Compiled(main(classes), classes);
         } catch (IOException e) {
             throw new IllegalArgumentException("'" + file + "' cannot be read: " + e.getMessage());
         }
@@ -190,49 +182,6 @@ public record SourceFile(Path file, List<Path> dependencies) {
                             new IllegalArgumentException(
                                     "'%s' must declare a class with the same name as the file"
                                             .formatted(file)));
-        }
-    }
-
-    /// A directory with only Faultline's client classes, so that programs see neither the rest of
-    /// Faultline nor its libraries.
-    public static synchronized Path clients() throws IOException {
-        if (clients == null || !Files.isDirectory(clients)) {
-            clients = extractClients();
-        }
-        return clients;
-    }
-
-    private static Path extractClients() throws IOException {
-        try {
-            var place = Entries.class.getResource("Entries.class").toURI();
-            if (!place.getScheme().equals("jar")) {
-                return kept(Path.of(place).getParent());
-            }
-            // Opened by path: a jar that is opened by URI can be open only once in a JVM.
-            var jar = Entries.class.getProtectionDomain().getCodeSource().getLocation().toURI();
-            try (var files = FileSystems.newFileSystem(Path.of(jar))) {
-                return kept(files.getPath(CLIENTS));
-            }
-        } catch (URISyntaxException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
-    private static Path kept(Path classes) throws IOException {
-        try (var list = Files.list(classes)) {
-            var files = list.sorted(Comparator.comparing(Path::toString)).toList();
-            var key = new StringBuilder();
-            for (var each : files) {
-                key.append(each.getFileName())
-                        .append(new String(Files.readAllBytes(each), StandardCharsets.ISO_8859_1));
-            }
-            return CacheEntry.of("clients", key.toString())
-                    .get(to -> {
-                        var folder = Files.createDirectories(to.resolve(CLIENTS));
-                        for (var each : files) {
-                            Files.copy(each, folder.resolve(each.getFileName().toString()));
-                        }
-                    });
         }
     }
 }

@@ -1,0 +1,74 @@
+package io.faultline.toolchain;
+
+import io.faultline.client.Entries;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/// Locates the classes that ship with Faultline, and copies single packages into the cache, so that
+/// a simulated host sees neither the rest of Faultline nor its libraries.
+public final class BundledClasses {
+
+    /// Each copy is checked for damage once in a JVM.
+    private static final Map<String, Path> EXTRACTED = new HashMap<>(); // never iterated
+
+    private BundledClasses() {}
+
+    /// The jar or directory that contains a class; empty if that is not a file.
+    public static Optional<Path> location(Class<?> type) {
+        try {
+            return Optional.of(type.getProtectionDomain().getCodeSource().getLocation().toURI())
+                    .filter(uri -> "file".equals(uri.getScheme()))
+                    .map(Path::of);
+        } catch (URISyntaxException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// A class path entry with only the classes of [io.faultline.client].
+    public static Path clients() {
+        return extract(Entries.class, Entries.class.getPackageName());
+    }
+
+    /// A class path entry with only one package and its subpackages.
+    ///
+    /// @param neighbour any class in the jar or directory that has the package
+    public static synchronized Path extract(Class<?> neighbour, String packageName) {
+        if (!EXTRACTED.containsKey(packageName) || !Files.isDirectory(EXTRACTED.get(packageName))) {
+            var source = location(neighbour).orElseThrow();
+            // Opened by path: a jar that is opened by URI can be open only once in a JVM.
+            try (var jar = Files.isDirectory(source) ? null : FileSystems.newFileSystem(source)) {
+                var root = jar == null ? source : jar.getPath("/");
+                EXTRACTED.put(packageName, copy(root, packageName.replace('.', '/')));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        return EXTRACTED.get(packageName);
+    }
+
+    private static Path copy(Path root, String directory) throws IOException {
+        var files = Directories.files(root.resolve(directory)).stream().sorted().toList();
+        var key = new StringBuilder();
+        for (var file : files) {
+            key.append(root.relativize(file))
+                    .append(Files.readString(file, StandardCharsets.ISO_8859_1));
+        }
+        return CacheEntry.of("bundled", key.toString())
+                .get(to -> {
+                    for (var file : files) {
+                        var copy = to.resolve(root.relativize(file).toString());
+                        Files.createDirectories(copy.getParent());
+                        Files.copy(file, copy);
+                    }
+                });
+    }
+}
