@@ -7,6 +7,7 @@ import io.faultline.report.diagnosis.Finding;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.report.verdict.Verdict;
+import io.faultline.scenario.campaign.LocalEngine;
 import io.faultline.scenario.campaign.Signature;
 import io.faultline.scenario.shrink.Shrink;
 
@@ -168,7 +169,7 @@ class FailuresTest {
     @Tag("slow")
     void whatIsLeftOfAFailureIsSmall(String name) {
         var big = parse(name, Map.of());
-        var shrunk = Shrink.of(big, () -> false).orElseThrow();
+        var shrunk = Shrink.of(big, new LocalEngine(1), 1, () -> false).orElseThrow();
         assertThat(shrunk.signature()).isEqualTo(Signature.of(Run.of(big, "", "")));
         assertThat(shrunk.scenario().faults()).hasSizeBetween(1, 3);
         assertThat(shrunk.scenario().topology().partitions())

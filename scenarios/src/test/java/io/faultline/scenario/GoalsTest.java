@@ -7,6 +7,7 @@ import io.faultline.report.Result;
 import io.faultline.report.TextSummary;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Judgement;
+import io.faultline.scenario.campaign.LocalEngine;
 import io.faultline.scenario.campaign.Signature;
 import io.faultline.scenario.shrink.Shrink;
 
@@ -182,7 +183,7 @@ class GoalsTest {
                         .replace(
                                 "observe:",
                                 "  - { at: 3s, crash: { partitions: [P3] } }\nobserve:");
-        var shrunk = Shrink.of(parse(big), () -> false).orElseThrow();
+        var shrunk = Shrink.of(parse(big), new LocalEngine(1), 1, () -> false).orElseThrow();
         assertThat(shrunk.signature().text()).isEqualTo("violated (liveness): eventually " + goal);
         assertThat(shrunk.scenario().faults()).hasSize(1);
         assertThat(shrunk.scenario().expect().eventually())

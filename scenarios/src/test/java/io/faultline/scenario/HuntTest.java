@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.scenario.FailuresTest.Row;
+import io.faultline.scenario.campaign.LocalEngine;
 import io.faultline.scenario.campaign.Signature;
 import io.faultline.scenario.shrink.Shrink;
 
@@ -100,7 +101,7 @@ class HuntTest {
                         .findFirst();
         assertThat(found).isPresent();
 
-        var shrunk = Shrink.of(found.get(), () -> false).orElseThrow();
+        var shrunk = Shrink.of(found.get(), new LocalEngine(1), 1, () -> false).orElseThrow();
         assertThat(shrunk.scenario().faults()).hasSizeLessThanOrEqualTo(3);
         assertThat(shrunk.scenario().topology().partitions())
                 .isLessThanOrEqualTo(Math.max(3, scenario.topology().partitions() / 2));

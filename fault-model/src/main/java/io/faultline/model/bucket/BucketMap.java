@@ -106,11 +106,6 @@ public final class BucketMap {
         return of(partition).stream().filter(it -> it.owner().equals(partition)).toList();
     }
 
-    /// The buckets of which a shard has a replica, ordered by id.
-    public List<Bucket> replicatedAt(PartitionId partition) {
-        return of(partition).stream().filter(it -> it.replicas().contains(partition)).toList();
-    }
-
     /// The other shards that now own buckets which a shard owned initially.
     public SortedSet<PartitionId> heirsOf(PartitionId partition) {
         var heirs = new TreeSet<PartitionId>();

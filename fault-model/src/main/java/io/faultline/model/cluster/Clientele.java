@@ -31,11 +31,6 @@ public abstract class Clientele {
     /// Issues one extra operation now, in addition to the regular load.
     public abstract void want(Work work);
 
-    /// The shard to which the clients send requests.
-    protected final Partition partition() {
-        return partition;
-    }
-
     /// The node with which the clients are co-located.
     @NonEvent
     public final Node place() {

@@ -2,7 +2,6 @@ package io.faultline.model.detector;
 
 import io.faultline.model.Require;
 import io.faultline.model.Setting;
-import io.faultline.model.detector.watch.Coordinator;
 import io.faultline.model.detector.watch.Watch;
 
 import java.time.Duration;
@@ -31,10 +30,5 @@ public record HeartbeatSettings(
         Require.positive("heartbeat", heartbeat);
         Require.notNegative("confirm", confirm);
         Require.notNegative("check", check);
-    }
-
-    /// Creates settings in which the coordinator monitors all shards continuously.
-    public HeartbeatSettings(Duration heartbeat, Duration confirm) {
-        this(heartbeat, confirm, Duration.ZERO, new Coordinator());
     }
 }

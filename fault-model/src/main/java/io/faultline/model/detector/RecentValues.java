@@ -43,10 +43,6 @@ final class RecentValues {
         squares += (double) difference * difference;
     }
 
-    boolean isEmpty() {
-        return size == 0;
-    }
-
     double mean() {
         return base + (double) sum / size;
     }

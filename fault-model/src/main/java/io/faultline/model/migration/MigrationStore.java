@@ -7,7 +7,6 @@ import io.faultline.model.cluster.PartitionId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -92,10 +91,6 @@ final class MigrationStore {
     boolean hasGiven(int bucket, PartitionId to, long now, long span) {
         var gift = gifts.get(bucket);
         return gift != null && gift.to.equals(to) && now - gift.at < span;
-    }
-
-    Optional<Bucket> get(int bucket) {
-        return Optional.ofNullable(stored.get(bucket));
     }
 
     /// The buckets that the shard owns, by number, without those committed to another owner.

@@ -41,11 +41,8 @@ final class EntityPlacement {
 
     /// Plans to give all entities of a partition to others, in shares as equal as can be; the first
     /// ones get the odd ones.
-    List<Move> spread(PartitionId from, List<PartitionId> to) {
-        return spread(from, to, Integer.MAX_VALUE);
-    }
-
-    /// The same with so many entities at most.
+    ///
+    /// @param most the maximum number of entities to move
     List<Move> spread(PartitionId from, List<PartitionId> to, int most) {
         var moves = new ArrayList<Move>();
         int total = Math.min(most, free(from));

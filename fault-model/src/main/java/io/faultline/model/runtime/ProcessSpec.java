@@ -65,40 +65,7 @@ public record ProcessSpec(
         }
     }
 
-    /// Defines a program without JVM options, in a run whose end is not known.
-    public ProcessSpec(
-            NodeId node,
-            List<Path> classPath,
-            String main,
-            List<String> arguments,
-            Map<String, String> properties,
-            Map<String, String> environment,
-            Optional<Path> folder,
-            Duration starts,
-            Optional<Duration> restartAfter,
-            int preemptEvery,
-            Duration stepTime) {
-        this(
-                node,
-                classPath,
-                main,
-                arguments,
-                properties,
-                environment,
-                folder,
-                starts,
-                restartAfter,
-                preemptEvery,
-                stepTime,
-                LaunchSpec.PLAIN,
-                List.of(),
-                FileSystemModel.LINUX,
-                Optional.empty(),
-                Map.of(),
-                InitSteps.NONE);
-    }
-
-    /// Defines a program whose threads are never preempted, and whose steps take no time.
+    /// Defines a program without JVM options, preemption or step time, in a run of unknown length.
     public ProcessSpec(
             NodeId node,
             List<Path> classPath,
@@ -120,21 +87,13 @@ public record ProcessSpec(
                 starts,
                 restartAfter,
                 0,
-                Duration.ZERO);
-    }
-
-    /// Defines a program with defaults for all other settings.
-    public ProcessSpec(NodeId node, List<Path> classPath, String main, List<String> arguments) {
-        this(
-                node,
-                classPath,
-                main,
-                arguments,
-                Map.of(),
-                Map.of(),
-                Optional.empty(),
                 Duration.ZERO,
-                Optional.empty());
+                LaunchSpec.PLAIN,
+                List.of(),
+                FileSystemModel.LINUX,
+                Optional.empty(),
+                Map.of(),
+                InitSteps.NONE);
     }
 
     /// The same program with the code of one of its versions.

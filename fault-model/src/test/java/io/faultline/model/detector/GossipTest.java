@@ -171,7 +171,10 @@ class GossipTest {
                                 new NfdS(
                                         Duration.ofSeconds(2),
                                         new HeartbeatSettings(
-                                                Duration.ofSeconds(1), Duration.ZERO)),
+                                                Duration.ofSeconds(1),
+                                                Duration.ZERO,
+                                                Duration.ZERO,
+                                                new Coordinator())),
                                 Members.PARTITIONS))
                 .withMessageStartingWith("silence must be a detector that uses only arrival times");
         assertThatIllegalArgumentException()

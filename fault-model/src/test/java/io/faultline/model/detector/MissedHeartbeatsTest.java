@@ -3,6 +3,8 @@ package io.faultline.model.detector;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.faultline.model.detector.watch.Coordinator;
+
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
@@ -18,7 +20,11 @@ class MissedHeartbeatsTest {
         return new MissedHeartbeats(
                 misses,
                 Optional.ofNullable(window),
-                new HeartbeatSettings(Duration.ofSeconds(1), Duration.ofSeconds(5)));
+                new HeartbeatSettings(
+                        Duration.ofSeconds(1),
+                        Duration.ofSeconds(5),
+                        Duration.ZERO,
+                        new Coordinator()));
     }
 
     /// @return when the partition is suspected if nothing more is heard, in milliseconds

@@ -2,6 +2,8 @@ package io.faultline.model.detector;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.model.detector.watch.Coordinator;
+
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
@@ -12,7 +14,8 @@ class NfdTest {
 
     private static final long MS = 1_000_000;
     private static final HeartbeatSettings EACH_SECOND =
-            new HeartbeatSettings(Duration.ofSeconds(1), Duration.ZERO);
+            new HeartbeatSettings(
+                    Duration.ofSeconds(1), Duration.ZERO, Duration.ZERO, new Coordinator());
     private static final NfdS BY_CLOCKS = new NfdS(Duration.ofMillis(300), EACH_SECOND);
     private static final NfdE BY_THOSE_BEFORE = new NfdE(Duration.ofMillis(300), 10, EACH_SECOND);
     private static final Bertier LEARNING =

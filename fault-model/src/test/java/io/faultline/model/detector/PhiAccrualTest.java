@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.faultline.kernel.random.Exponential;
 import io.faultline.kernel.random.RandomStreams;
+import io.faultline.model.detector.watch.Coordinator;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +30,11 @@ class PhiAccrualTest {
                 Duration.ofMillis(100),
                 Duration.ofMillis(pause),
                 Optional.ofNullable(longest),
-                new HeartbeatSettings(Duration.ofSeconds(1), Duration.ofSeconds(2)));
+                new HeartbeatSettings(
+                        Duration.ofSeconds(1),
+                        Duration.ofSeconds(2),
+                        Duration.ZERO,
+                        new Coordinator()));
     }
 
     private static Tolerance afterRegularHeartbeats(PhiAccrual detector) {

@@ -140,7 +140,7 @@ class EntityPlacementTest {
     @Test
     void whatIsPlannedBelongsToWhomItBelongedUntilTheMoveIsMade() {
         var placement = new EntityPlacement(3, 10);
-        var moves = placement.spread(P0, List.of(P1, P2));
+        var moves = placement.spread(P0, List.of(P1, P2), Integer.MAX_VALUE);
         assertThat(placement.owned(P0)).isEqualTo(10);
         assertThat(placement.owned(P1)).isEqualTo(10);
         moves.forEach(placement::make);
@@ -151,15 +151,16 @@ class EntityPlacementTest {
     @Test
     void noPlanCountsOnWhatAnotherHasPromised() {
         var placement = new EntityPlacement(3, 10);
-        var first = placement.spread(P0, List.of(P1));
-        assertThat(placement.spread(P0, List.of(P2))).isEmpty();
+        var first = placement.spread(P0, List.of(P1), Integer.MAX_VALUE);
+        assertThat(placement.spread(P0, List.of(P2), Integer.MAX_VALUE)).isEmpty();
         first.forEach(placement::cancel);
-        assertThat(placement.spread(P0, List.of(P2))).containsExactly(new Move(P0, P2, 10));
+        assertThat(placement.spread(P0, List.of(P2), Integer.MAX_VALUE))
+                .containsExactly(new Move(P0, P2, 10));
     }
 
     private static List<Move> spread(
             EntityPlacement placement, PartitionId from, List<PartitionId> to) {
-        var moves = placement.spread(from, to);
+        var moves = placement.spread(from, to, Integer.MAX_VALUE);
         moves.forEach(placement::make);
         return moves;
     }

@@ -10,10 +10,7 @@ import io.faultline.model.observation.ProgramObserved.Printed;
 import org.junit.jupiter.api.Test;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 
 /// The JVM decides in which order classes are loaded, so loading must not consume a time slice.
 class ClassLoadingTest {
@@ -58,18 +55,11 @@ class ClassLoadingTest {
     @Test
     void loopsTakeTimeExceptWhileAClassIsLoaded() {
         var process =
-                new ProcessSpec(
+                ProcessSpecs.plain(
                         new NodeId("n0"),
                         List.of(Path.of("target/test-classes")),
                         BusyLoader.class.getName(),
-                        List.of(),
-                        Map.of(),
-                        Map.of(),
-                        Optional.empty(),
-                        Duration.ZERO,
-                        Optional.empty(),
-                        0,
-                        Duration.ZERO);
+                        List.of());
 
         var trace = new TestRun(Settings.of(1), process.named("it")).until(100).trace();
 

@@ -2,6 +2,7 @@ package io.faultline.model.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
 import io.faultline.model.cluster.NodeId;
@@ -15,10 +16,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.zip.ZipEntry;
@@ -63,18 +61,14 @@ class ExternalContentionTest {
 
     private static TestRun run(String archive, int preemptEvery) {
         var process =
-                new ProcessSpec(
-                        new NodeId("n0"),
-                        List.of(Path.of("target/test-classes")),
-                        Readers.class.getName(),
-                        List.of(archive),
-                        Map.of(),
-                        Map.of(),
-                        Optional.empty(),
-                        Duration.ZERO,
-                        Optional.empty(),
-                        preemptEvery,
-                        Duration.ZERO);
+                RecordCopier.in(
+                        ProcessSpecs.plain(
+                                new NodeId("n0"),
+                                List.of(Path.of("target/test-classes")),
+                                Readers.class.getName(),
+                                List.of(archive)),
+                        "preemptEvery",
+                        preemptEvery);
         return new TestRun(Settings.of(1), process.named("it")).until(60_000);
     }
 

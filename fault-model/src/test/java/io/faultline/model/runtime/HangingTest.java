@@ -19,7 +19,7 @@ class HangingTest {
 
     private static List<String> seen(Class<?> program, long millis) {
         var command =
-                new ProcessSpec(
+                ProcessSpecs.plain(
                         new NodeId("n1"),
                         List.of(Path.of("target/test-classes")),
                         program.getName(),

@@ -58,7 +58,7 @@ class JavaProcessTest {
     private static TestRun run(Class<?> program) {
         return new TestRun(
                 Settings.of(3),
-                new ProcessSpec(
+                ProcessSpecs.plain(
                                 NODE,
                                 List.of(Path.of("target/test-classes")),
                                 program.getName(),
@@ -166,7 +166,7 @@ class JavaProcessTest {
             out.putNextEntry(new JarEntry(type));
             out.write(Files.readAllBytes(Path.of("target/test-classes", type)));
         }
-        var command = new ProcessSpec(NODE, List.of(jar), Watch.class.getName(), List.of());
+        var command = ProcessSpecs.plain(NODE, List.of(jar), Watch.class.getName(), List.of());
         var run = new TestRun(Settings.of(3), command.named("it"));
         for (int second = 1; second < 10; second++) {
             run.during(second * 1000, second * 1000 + 100, new Crash(List.of(), HERE));
@@ -194,7 +194,8 @@ class JavaProcessTest {
     @ValueSource(booleans = {false, true})
     void itIsWhatWasBuiltLast(boolean isInJar, @TempDir Path place) throws IOException {
         var classPath = isInJar ? place.resolve("built.jar") : place;
-        var command = new ProcessSpec(NODE, List.of(classPath), Built.class.getName(), List.of());
+        var command =
+                ProcessSpecs.plain(NODE, List.of(classPath), Built.class.getName(), List.of());
         for (int build = 1; build <= 2; build++) {
             build(build, place, isInJar);
             assertThat(printed(new TestRun(Settings.of(3), command.named("it")).until(100)))

@@ -45,7 +45,7 @@ class LoaderPoolTest {
     /// The output of two processes, before and after a crash.
     private static List<String> output(long seed, String... arguments) {
         var program =
-                new ProcessSpec(
+                ProcessSpecs.plain(
                         NODE,
                         List.of(Path.of("target/test-classes"), moreClasses),
                         ClassState.class.getName(),
@@ -228,7 +228,7 @@ class LoaderPoolTest {
 
     @Test
     void anUnusedClassPathIsEvictedAndReadAgain() {
-        var spec = new ProcessSpec(NODE, List.of(moreClasses), "Main", List.of());
+        var spec = ProcessSpecs.plain(NODE, List.of(moreClasses), "Main", List.of());
         var launch = new ProcessLaunch(spec.launch(), NODE.name(), null);
         var cache = new ProgramLoader(spec, launch).classes();
         for (int i = 0; i < 100; i++) {

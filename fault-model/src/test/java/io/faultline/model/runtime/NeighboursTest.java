@@ -25,7 +25,7 @@ class NeighboursTest {
             Settings.network(Settings.millis(10), new Probability(0));
 
     private static ProcessSpec neighbour(String node, String... calls) {
-        return new ProcessSpec(
+        return ProcessSpecs.plain(
                 new NodeId(node),
                 List.of(Path.of("target/test-classes")),
                 Neighbour.class.getName(),

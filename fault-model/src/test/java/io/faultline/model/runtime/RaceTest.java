@@ -2,6 +2,7 @@ package io.faultline.model.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
 import io.faultline.model.cluster.NodeId;
@@ -10,10 +11,7 @@ import io.faultline.model.observation.ProgramObserved.Printed;
 import org.junit.jupiter.api.Test;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -23,18 +21,14 @@ class RaceTest {
 
     private static String counted(long seed, int interruptEvery) {
         var command =
-                new ProcessSpec(
-                        new NodeId("n1"),
-                        List.of(Path.of("target/test-classes")),
-                        Race.class.getName(),
-                        List.of(),
-                        Map.of(),
-                        Map.of(),
-                        Optional.empty(),
-                        Duration.ZERO,
-                        Optional.empty(),
-                        interruptEvery,
-                        Duration.ZERO);
+                RecordCopier.in(
+                        ProcessSpecs.plain(
+                                new NodeId("n1"),
+                                List.of(Path.of("target/test-classes")),
+                                Race.class.getName(),
+                                List.of()),
+                        "preemptEvery",
+                        interruptEvery);
         return new TestRun(Settings.of(3), seed, command.named("it"))
                 .until(1000)
                 .trace()

@@ -30,7 +30,8 @@ class RealCleanerTest {
     private static List<String> run() {
         var classPath = List.of(Path.of("target/test-classes"));
         var command =
-                new ProcessSpec(new NodeId("n0"), classPath, Inflating.class.getName(), List.of());
+                ProcessSpecs.plain(
+                        new NodeId("n0"), classPath, Inflating.class.getName(), List.of());
         return new TestRun(Settings.of(1), command.named("it"))
                 .until(1000)
                 .lines(List.of(Printed.class));

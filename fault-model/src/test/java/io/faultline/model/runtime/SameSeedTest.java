@@ -29,7 +29,7 @@ class SameSeedTest {
                 new TestRun(
                         Settings.of(3),
                         seed,
-                        new ProcessSpec(
+                        ProcessSpecs.plain(
                                         new NodeId("n1"),
                                         List.of(Path.of("target/test-classes")),
                                         program.getName(),

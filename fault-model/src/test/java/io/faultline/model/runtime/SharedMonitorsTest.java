@@ -27,7 +27,7 @@ class SharedMonitorsTest {
 
     private static Part process(NodeId node, Class<?> program, String kind) {
         var classPath = List.of(Path.of("target/test-classes"));
-        return new ProcessSpec(node, classPath, program.getName(), List.of(kind))
+        return ProcessSpecs.plain(node, classPath, program.getName(), List.of(kind))
                 .named("on-" + node);
     }
 

@@ -2,6 +2,7 @@ package io.faultline.model.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
 import io.faultline.model.cluster.NodeId;
@@ -30,17 +31,18 @@ class SlowProcessorTest {
     @Test
     void programsFeelThem() {
         var command =
-                new ProcessSpec(
-                        NODE,
-                        List.of(Path.of("target/test-classes")),
-                        Metronome.class.getName(),
-                        List.of(),
-                        Map.of(),
-                        Map.of(),
-                        Optional.of(root),
-                        Duration.ZERO,
-                        Optional.empty(),
-                        0,
+                RecordCopier.in(
+                        new ProcessSpec(
+                                NODE,
+                                List.of(Path.of("target/test-classes")),
+                                Metronome.class.getName(),
+                                List.of(),
+                                Map.of(),
+                                Map.of(),
+                                Optional.of(root),
+                                Duration.ZERO,
+                                Optional.empty()),
+                        "stepTime",
                         Duration.ofMillis(2));
         var run =
                 new TestRun(Settings.of(1), command.named("it"))

@@ -45,7 +45,7 @@ class SocketProgramTest {
         var run =
                 new TestRun(
                         Settings.of(1),
-                        new ProcessSpec(
+                        ProcessSpecs.plain(
                                         new NodeId("n0"),
                                         List.of(Path.of("target/test-classes")),
                                         SocketProgram.class.getName(),

@@ -2,6 +2,7 @@ package io.faultline.model.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
 import io.faultline.model.cluster.NodeId;
@@ -25,11 +26,8 @@ import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -66,18 +64,10 @@ class ThreadSchedulingTest {
     private static TestRun run(
             Path classes, String main, List<String> arguments, int preemptEvery, long seed) {
         var process =
-                new ProcessSpec(
-                        new NodeId("n0"),
-                        List.of(classes),
-                        main,
-                        arguments,
-                        Map.of(),
-                        Map.of(),
-                        Optional.empty(),
-                        Duration.ZERO,
-                        Optional.empty(),
-                        preemptEvery,
-                        Duration.ZERO);
+                RecordCopier.in(
+                        ProcessSpecs.plain(new NodeId("n0"), List.of(classes), main, arguments),
+                        "preemptEvery",
+                        preemptEvery);
         return new TestRun(Settings.of(1), seed, process.named("it")).until(2000);
     }
 

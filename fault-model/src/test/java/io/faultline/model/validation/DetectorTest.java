@@ -21,6 +21,7 @@ import io.faultline.model.detector.HeartbeatSettings;
 import io.faultline.model.detector.HeartbeatTimeout;
 import io.faultline.model.detector.MissedHeartbeats;
 import io.faultline.model.detector.NfdS;
+import io.faultline.model.detector.watch.Coordinator;
 import io.faultline.model.fault.Crash;
 import io.faultline.model.fault.Selector;
 import io.faultline.model.observation.Observed.StatusChanged;
@@ -107,7 +108,7 @@ class DetectorTest {
         NfdS detector(double factor) {
             return new NfdS(
                     Duration.ofNanos((long) (factor * shift * 1e9)),
-                    new HeartbeatSettings(SECOND, Crew.EVER));
+                    new HeartbeatSettings(SECOND, Crew.EVER, Duration.ZERO, new Coordinator()));
         }
     }
 
@@ -192,7 +193,9 @@ class DetectorTest {
 
     private static MissedHeartbeats missing(int misses) {
         return new MissedHeartbeats(
-                misses, Optional.empty(), new HeartbeatSettings(SECOND, Crew.EVER));
+                misses,
+                Optional.empty(),
+                new HeartbeatSettings(SECOND, Crew.EVER, Duration.ZERO, new Coordinator()));
     }
 
     private static void agrees(Replications estimate, double expected, double precision) {
@@ -294,7 +297,10 @@ class DetectorTest {
 
     @Test
     void aDetectorThatKnowsWhenHeartbeatsWereDueNoticesACrashInABoundedTime() {
-        var detector = new NfdS(Duration.ofSeconds(2), new HeartbeatSettings(SECOND, Crew.EVER));
+        var detector =
+                new NfdS(
+                        Duration.ofSeconds(2),
+                        new HeartbeatSettings(SECOND, Crew.EVER, Duration.ZERO, new Coordinator()));
         isUniform(detectionTimes(detector, 1000), 2, 3);
     }
 }

@@ -27,11 +27,6 @@ public record Assertions(List<Assertion> known, List<Unnamed> unnamed) {
         unnamed = List.copyOf(unnamed);
     }
 
-    /// Assertions whose messages are all constants.
-    public Assertions(List<Assertion> known) {
-        this(known, List.of());
-    }
-
     /// A call whose message is not a constant.
     ///
     /// @param place its source file and line

@@ -57,11 +57,6 @@ public record HealedCore(int total, SortedMap<PartitionId, Integer> keptOut) {
         keptOut = Collections.unmodifiableSortedMap(new TreeMap<>(keptOut));
     }
 
-    /// All partitions.
-    public static HealedCore everybody(int total) {
-        return new HealedCore(total, Collections.emptySortedMap());
-    }
-
     /// What is left at the end of a run.
     ///
     /// @param isStarted whether there is anything in the system that starts a node which is down

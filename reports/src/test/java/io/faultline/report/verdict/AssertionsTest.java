@@ -26,7 +26,7 @@ class AssertionsTest {
         for (var line : lines) {
             trace.by("bank", 1_000, new Printed(line, true));
         }
-        return new Assertions(known).judge(trace.build());
+        return new Assertions(known, List.of()).judge(trace.build());
     }
 
     @ParameterizedTest

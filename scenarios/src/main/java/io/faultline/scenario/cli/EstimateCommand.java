@@ -179,7 +179,7 @@ final class EstimateCommand implements Callable<Integer> {
         if (resume == null) {
             return SplittingLog.begin(folder(scenario), scenario, peril, split, Version.text());
         }
-        others.check(resume, SplittingLog.madeBy(resume));
+        others.check(resume, SplittingLog.madeBy(resume), false);
         return SplittingLog.resume(resume, scenario, peril, split, Version.text());
     }
 

@@ -23,13 +23,9 @@ final class VersionGuard {
     @Spec(Target.MIXEE)
     private CommandSpec spec;
 
-    /// Checks the versions of a directory's runs before more runs are added.
-    void check(Path folder, VersionStamp there) {
-        check(folder, there, false);
-    }
-
-    /// Accepts runs from a release with a warning, unless they ran programs: the simulated host has
-    /// changed since, and early releases did not record the build that they ran.
+    /// Checks the versions of a directory's runs before more runs are added. Accepts runs from a
+    /// release with a warning, unless they ran programs: the simulated host has changed since, and
+    /// early releases did not record the build that they ran.
     void check(Path folder, VersionStamp there, boolean hasPrograms) {
         if (there.isAll(Version.text())) {
             return;

@@ -118,14 +118,10 @@ record ComparisonPage(
                             case DIFFERENT, NO_DIFFERENCE_SHOWN -> '≠';
                         },
                         "compare",
-                        capital(word),
+                        Html.capital(word),
                         comparison.pairing().after().name(),
-                        capital(Quantity.inMilliseconds(reason)) + ".")
+                        Html.capital(Quantity.inMilliseconds(reason)) + ".")
                 .write(new LinkedHashMap<>(), html);
-    }
-
-    private static String capital(String text) {
-        return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
     }
 
     private void side(String name, StoredRuns runs, Html html) {

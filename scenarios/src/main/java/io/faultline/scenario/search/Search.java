@@ -72,29 +72,6 @@ public final class Search implements Planner {
             Optional<Duration> timeout,
             boolean isGuided) {
 
-        /// An unguided search without a timeout per run.
-        public Plan(
-                Scenario scenario,
-                List<String> classPath,
-                String replay,
-                Seeds seeds,
-                OptionalLong failures,
-                OptionalLong stable,
-                Optional<Duration> budget,
-                Probability recheck) {
-            this(
-                    scenario,
-                    classPath,
-                    replay,
-                    seeds,
-                    failures,
-                    stable,
-                    budget,
-                    recheck,
-                    Optional.empty(),
-                    false);
-        }
-
         /// The description stored in the search's directory: everything that the runs depend on
         /// except their seeds. Guided runs also depend on the first seed.
         public String text(String version) {
@@ -102,10 +79,6 @@ public final class Search implements Planner {
                     isGuided ? "# guided from seed " + seeds.ranges().getFirst().from() + "\n" : "";
             return "# by faultline " + version + "\n" + guidance + ScenarioWriter.write(scenario);
         }
-    }
-
-    public Search(Plan plan) {
-        this(plan, Optional.empty());
     }
 
     /// @param baseline the failure of a run without faults, if any

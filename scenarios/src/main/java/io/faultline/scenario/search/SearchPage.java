@@ -36,11 +36,6 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
     private static final int MOST_GROUPS = 50;
     private static final int MOST_NEWS = 200;
 
-    /// The report of a finished search.
-    public SearchPage(SearchReport report) {
-        this(report, Optional.empty(), Optional.empty());
-    }
-
     public String html() {
         var headline = report.headline();
         return CampaignHtml.page(

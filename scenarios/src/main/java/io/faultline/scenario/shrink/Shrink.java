@@ -100,16 +100,9 @@ public final class Shrink {
         this.isBlackBox = reduced.scenario().system().isBlackBox();
     }
 
-    /// Shrinks a scenario with a seed with which it is not clean.
+    /// Shrinks a scenario whose run is not clean. An interrupt ends it with the best result so far.
     ///
     /// @param over asked before each run whether it is time to end
-    /// @return nothing if the scenario is clean
-    public static Optional<Shrunk> of(Scenario scenario, BooleanSupplier over) {
-        return of(scenario, new LocalEngine(1), 1, over);
-    }
-
-    /// The same, with runs made by an engine. It ends with what there is if that is interrupted.
-    ///
     /// @param jobs how many changes are tried at once; that makes no difference to the result
     /// @return nothing if the scenario is clean, or not even its own run could be made
     public static Optional<Shrunk> of(

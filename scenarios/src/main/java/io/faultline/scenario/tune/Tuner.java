@@ -73,16 +73,6 @@ public final class Tuner implements Planner {
             boolean thorough,
             boolean ofPrograms) {
 
-        /// The plan for a model.
-        public Plan(
-                ParameterSweep.Plan cells,
-                List<TuningGoal> goals,
-                List<TuningObjective> costs,
-                Seeds confirming,
-                boolean thorough) {
-            this(cells, goals, costs, confirming, thorough, false);
-        }
-
         public Plan {
             goals = List.copyOf(goals);
             costs = List.copyOf(costs);

@@ -161,7 +161,7 @@ class CampaignTest {
                             interrupted.incrementAndGet();
                         }
                     };
-            var search = new Search(Lossy.plan("1..60"));
+            var search = new Search(Lossy.plan("1..60"), Optional.empty());
             begun.add(new Campaign(search, log, engine, Optional.empty()));
             assertThat(begun.getFirst().run()).isEqualTo(Ending.INTERRUPTED);
             assertThat(interrupted).hasValue(1);
@@ -177,7 +177,7 @@ class CampaignTest {
 
     private String headline(String seeds, int runs) throws IOException {
         var plan = Lossy.plan(seeds);
-        var search = new Search(plan);
+        var search = new Search(plan, Optional.empty());
         var ending = run(search, "headline" + runs, new Lazy(runs));
         var report = new SearchReport(search, ending, "test");
         assertThat(report.json()).contains("\"passed\": false");

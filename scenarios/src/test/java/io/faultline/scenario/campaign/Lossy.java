@@ -66,6 +66,8 @@ public final class Lossy {
                 failures,
                 stable,
                 Optional.empty(),
-                Task.SAMPLED);
+                Task.SAMPLED,
+                Optional.empty(),
+                false);
     }
 }

@@ -76,7 +76,7 @@ class RunLogTest {
                     public void interrupt() {}
                 };
         try (var log = RunLog.open(file)) {
-            var search = new Search(Lossy.plan("1..4"));
+            var search = new Search(Lossy.plan("1..4"), Optional.empty());
             var ending = new Campaign(search, log, none, Optional.empty()).run();
             assertThat(ending).isEqualTo(Campaign.Ending.ALL);
             assertThat(search.summary().runs()).isEqualTo(4);
@@ -140,7 +140,7 @@ class RunLogTest {
     private static String search(Path file, String seeds) throws IOException {
         try (var log = RunLog.open(file)) {
             var plan = Lossy.plan(seeds);
-            var search = new Search(plan);
+            var search = new Search(plan, Optional.empty());
             var ending = new Campaign(search, log, new LocalEngine(1), Optional.empty()).run();
             return new SearchReport(search, ending, "test").json();
         }

@@ -138,7 +138,11 @@ class ProjectScenarioTest {
     }
 
     private Draft draft(Path project, ProjectModule... modules) throws IOException {
-        var scenario = new ProjectScenario(new Project(project), List.of(modules), project);
+        var scenario =
+                new ProjectScenario(
+                        new Project(project.toString(), Optional.empty(), Optional.empty()),
+                        List.of(modules),
+                        project);
         var choice =
                 new ProjectScenario.Choice(
                         scenario.clients().stream().findFirst(), scenario.canBeReplicated());

@@ -16,6 +16,7 @@ import io.faultline.scenario.Source;
 import io.faultline.scenario.cli.Main;
 import io.faultline.scenario.store.BuildManifest;
 import io.faultline.toolchain.Project;
+import io.faultline.toolchain.ProjectModule;
 import io.faultline.toolchain.ProjectModules;
 
 import org.junit.jupiter.api.Tag;
@@ -69,6 +70,11 @@ class ProjectTest {
                 .read(Source.of(root.resolve("sim/app.yaml")), Map.of())
                 .build(remarks::add)
                 .scenario();
+    }
+
+    private ProjectModule module(String directory) {
+        var path = root.resolve(directory).toString();
+        return new ProjectModules(new Project(path, Optional.empty(), Optional.empty())).module();
     }
 
     private void refuses(String project, String... parts) {
@@ -136,7 +142,7 @@ class ProjectTest {
                         </dependencies>
                         """));
         runsAndRebuildsOnlyAfterAChange("../app");
-        assertThat(new ProjectModules(new Project(root.resolve("app"))).module().classPath())
+        assertThat(module("app").classPath())
                 .contains("junit-jupiter-api-5.14.4.jar")
                 .doesNotContain("opentest4j", "junit-jupiter-params");
 
@@ -168,8 +174,7 @@ class ProjectTest {
                         "lib",
                         "<parent><groupId>example</groupId><artifactId>parent</artifactId><version>1</version><relativePath>../parent</relativePath></parent>"));
 
-        assertThat(new ProjectModules(new Project(root.resolve("lib"))).module().mainClasses())
-                .containsExactly("framework.Main");
+        assertThat(module("lib").mainClasses()).containsExactly("framework.Main");
     }
 
     @Test

@@ -29,7 +29,7 @@ class FirstFailureReportsTest {
         var engine = new LocalEngine(threads);
         var timelines = new FirstFailureReports(place, "test");
         engine.showTo(timelines::look);
-        var search = new Search(Lossy.plan("1..40"));
+        var search = new Search(Lossy.plan("1..40"), Optional.empty());
         try (var log = RunLog.open(folder.resolve(threads + ".ndjson"))) {
             var ending = new Campaign(search, log, engine, Optional.empty()).run();
             var report = new SearchReport(search, ending, "test");
@@ -62,7 +62,7 @@ class FirstFailureReportsTest {
     void aFailureThatWasWrittenButNotCountedSurvivesAnInterrupt() throws IOException {
         var engine = new LocalEngine(1);
         var timelines = new FirstFailureReports(folder, "test");
-        var search = new Search(Lossy.plan("1..40"));
+        var search = new Search(Lossy.plan("1..40"), Optional.empty());
         try (var log = RunLog.open(folder.resolve("runs.ndjson"))) {
             var campaign = new Campaign(search, log, engine, Optional.empty());
             var failures = new ArrayList<Long>();

@@ -34,7 +34,7 @@ class SearchPageTest {
     void failuresAreShownWithTheirFirstSeedAndHowToRepeatThem() throws IOException {
         var report = search("1..60", 2);
         var group = report.groups().getFirst();
-        assertThat(new SearchPage(report).html())
+        assertThat(new SearchPage(report, Optional.empty(), Optional.empty()).html())
                 .contains("<span class=\"word\">Failures</span> lossy")
                 .contains(group.getValue().count() + " runs</span> <code>" + group.getKey())
                 .contains("First seen with seed <b>" + group.getValue().seed() + "</b>")
@@ -45,15 +45,17 @@ class SearchPageTest {
 
     @Test
     void whatIsWrittenByOthersIsText() throws IOException {
-        var page = new SearchPage(search("1..5", 1)).html();
+        var page = new SearchPage(search("1..5", 1), Optional.empty(), Optional.empty()).html();
         assertThat(page).contains("run '&lt;b&gt;&amp;&quot;&lt;/script&gt;.yaml'");
         assertThat(page.split("</script>", -1)).hasSize(2);
     }
 
     @Test
     void theNumberOfThreadsDoesNotMatter() throws IOException {
-        assertThat(new SearchPage(search("1..60", 3)).html())
-                .isEqualTo(new SearchPage(search("1..60", 1)).html());
+        assertThat(new SearchPage(search("1..60", 3), Optional.empty(), Optional.empty()).html())
+                .isEqualTo(
+                        new SearchPage(search("1..60", 1), Optional.empty(), Optional.empty())
+                                .html());
     }
 
     /// As much is known after all seeds as the summary says, and every step is a seed that was run.
@@ -77,7 +79,7 @@ class SearchPageTest {
     @Test
     void aSearchThatProvedNothingSaysSo() throws IOException {
         var nothing = search(Seeds.parse("1..3").part(4, 4), 1);
-        assertThat(new SearchPage(nothing).html())
+        assertThat(new SearchPage(nothing, Optional.empty(), Optional.empty()).html())
                 .contains("banner inconclusive")
                 .contains("No run was counted: this search proves nothing.");
     }
@@ -87,7 +89,12 @@ class SearchPageTest {
         var found = new TreeMap<String, SearchSummary.Seen>();
         found.put("a", new SearchSummary.Seen(1, 1, "main died: the log is empty."));
         found.put("b", new SearchSummary.Seen(1, 2, "a client stalled"));
-        assertThat(new SearchPage(with(found, Optional.empty())).html())
+        assertThat(
+                        new SearchPage(
+                                        with(found, Optional.empty()),
+                                        Optional.empty(),
+                                        Optional.empty())
+                                .html())
                 .contains("the log is empty.</td>", "a client stalled.</td>");
     }
 
@@ -95,7 +102,12 @@ class SearchPageTest {
     void theCoverageCurveSpansThePage() throws IOException {
         var growth = List.of(new Step(1, 171), new Step(4, 180), new Step(19, 196));
         var guided = Optional.of(new GuidedResults(growth, Map.of()));
-        assertThat(new SearchPage(with(new TreeMap<>(), guided)).html())
+        assertThat(
+                        new SearchPage(
+                                        with(new TreeMap<>(), guided),
+                                        Optional.empty(),
+                                        Optional.empty())
+                                .html())
                 .contains("viewBox=\"0 0 1040 300\" aria-label=\"Features covered")
                 .doesNotContain("<div class=\"grid\"><figure class=\"card\"><figcaption><p>196");
     }
@@ -145,9 +157,11 @@ class SearchPageTest {
                         OptionalLong.empty(),
                         OptionalLong.empty(),
                         Optional.empty(),
-                        new Probability(0));
+                        new Probability(0),
+                        Optional.empty(),
+                        false);
         try (var log = RunLog.open(folder.resolve(files++ + ".ndjson"))) {
-            var search = new Search(plan);
+            var search = new Search(plan, Optional.empty());
             var ending =
                     new Campaign(search, log, new LocalEngine(threads), Optional.empty()).run();
             return new SearchReport(search, ending, "test");

@@ -36,6 +36,7 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
@@ -103,7 +104,9 @@ class SearchTest {
                         lossy.failures(),
                         lossy.stable(),
                         lossy.budget(),
-                        new Probability(1));
+                        new Probability(1),
+                        Optional.empty(),
+                        false);
         var report = search(plan, new LocalEngine(2));
         assertThat(report.summary().runs()).isEqualTo(40);
         assertThat(report.summary().twice()).isEqualTo(40);
@@ -283,7 +286,7 @@ class SearchTest {
 
     private SearchReport search(Search.Plan plan, Engine engine) throws IOException {
         try (var log = RunLog.open(folder.resolve("runs" + files++ + ".ndjson"))) {
-            var search = new Search(plan);
+            var search = new Search(plan, Optional.empty());
             var ending = new Campaign(search, log, engine, plan.budget()).run();
             return new SearchReport(search, ending, "test");
         }

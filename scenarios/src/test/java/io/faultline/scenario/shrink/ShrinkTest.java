@@ -153,7 +153,9 @@ class ShrinkTest {
     void whenTimeIsOverWhatThereIsStillGoesWrong() {
         for (int limit : List.of(0, 1, 5, 12)) {
             var tried = new AtomicInteger();
-            var shrunk = Shrink.of(big(), () -> tried.incrementAndGet() > limit).orElseThrow();
+            var shrunk =
+                    Shrink.of(big(), new LocalEngine(1), 1, () -> tried.incrementAndGet() > limit)
+                            .orElseThrow();
             assertThat(shrunk.complete()).isFalse();
             assertThat(shrunk.runs()).isEqualTo(limit + 1);
             assertThat(Signature.of(Run.of(parse(shrunk.yaml()), "", "")))
@@ -164,7 +166,7 @@ class ShrinkTest {
     @Test
     void aCleanScenarioIsNotShrunk() {
         var clean = parse(BIG.replace("suspect: 1730ms", "suspect: 6s"));
-        assertThat(Shrink.of(clean, () -> false)).isEmpty();
+        assertThat(Shrink.of(clean, new LocalEngine(1), 1, () -> false)).isEmpty();
     }
 
     /// Chance has the nodes chosen, and strikes four times; one node and one time will do.
@@ -324,7 +326,7 @@ class ShrinkTest {
     }
 
     private static Shrink.Shrunk shrink(Scenario scenario) {
-        return Shrink.of(scenario, () -> false).orElseThrow();
+        return Shrink.of(scenario, new LocalEngine(1), 1, () -> false).orElseThrow();
     }
 
     private static Scenario big() {

@@ -40,6 +40,7 @@ class HoldoutValidationTest {
                         List.of(TuningGoal.parse(goal)),
                         TuningObjective.parseAll(List.of("mistakes"), false),
                         Seeds.from(100, RUNS),
+                        false,
                         false);
         return HoldoutValidation.of(today, best, plan);
     }

@@ -66,7 +66,8 @@ class TunerTest {
                                 GOALS,
                                 costs,
                                 Seeds.from(100, 2),
-                                thorough),
+                                thorough,
+                                false),
                         _ -> List.of());
         long runs = 0;
         for (var round = tuning.next(); tuning.fresh().isEmpty(); round = tuning.next()) {

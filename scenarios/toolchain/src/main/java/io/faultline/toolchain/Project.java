@@ -29,11 +29,6 @@ public record Project(
         }
     }
 
-    /// A project that builds without further settings.
-    public Project(Path directory) {
-        this(directory.toString(), Optional.empty(), Optional.empty());
-    }
-
     /// Another directory with the same build settings.
     public Project in(Path other) {
         return new Project(other.toString(), arguments, jdk);

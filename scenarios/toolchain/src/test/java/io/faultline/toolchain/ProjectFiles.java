@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// A project that a test edits and builds, in an environment that the test controls.
 final class ProjectFiles {
@@ -57,7 +58,9 @@ final class ProjectFiles {
     }
 
     ProjectModule module() {
-        return new ProjectModules(new Project(directory)).module(environment(), builds::add);
+        return new ProjectModules(
+                        new Project(directory.toString(), Optional.empty(), Optional.empty()))
+                .module(environment(), builds::add);
     }
 
     /// The text of a file on the class path after a build; null if there is none.

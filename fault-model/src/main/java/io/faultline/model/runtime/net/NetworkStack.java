@@ -69,7 +69,6 @@ public class NetworkStack implements Endpoint, Sockets {
     private final Map<Long, TcpConnection> connections = new HashMap<>(); // sorted before iteration
     private final SortedMap<Integer, List<AcceptQueue>> listeners = new TreeMap<>();
     private final Map<Integer, List<UdpSocket>> udpSockets = new HashMap<>(); // never iterated
-    private final List<Runnable> watchers = new ArrayList<>();
     private final PacketSummary arrivals;
     private final Flows flows = new Flows(this);
     private final DnsClient dns = new DnsClient();
@@ -173,12 +172,6 @@ public class NetworkStack implements Endpoint, Sockets {
         return Collections.unmodifiableSortedSet(new TreeSet<>(listeners.keySet()));
     }
 
-    /// Registers a callback for changes to the listening ports.
-    @NonEvent
-    public void watchListening(Runnable changed) {
-        watchers.add(changed);
-    }
-
     /// Drops all sockets and connections without notifying any peer, as a power failure does.
     @NonEvent
     public void powerOff() {
@@ -186,10 +179,7 @@ public class NetworkStack implements Endpoint, Sockets {
         udpSockets.clear();
         tcpPorts.clear();
         udpPorts.clear();
-        if (!listeners.isEmpty()) {
-            listeners.clear();
-            watchers.forEach(Runnable::run);
-        }
+        listeners.clear();
     }
 
     NameService names() {
@@ -282,7 +272,6 @@ public class NetworkStack implements Endpoint, Sockets {
             Kronos.observe(new PortOpened(port));
         }
         listeners.computeIfAbsent(port, _ -> new ArrayList<>(1)).add(listener);
-        watchers.forEach(Runnable::run);
     }
 
     void remove(AcceptQueue listener) {
@@ -296,7 +285,6 @@ public class NetworkStack implements Endpoint, Sockets {
                 Kronos.observe(new PortClosed(port));
             }
             listener.close();
-            watchers.forEach(Runnable::run);
         }
     }
 

@@ -11,7 +11,7 @@ import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.model.observation.ProgramObserved.SystemCallReturned;
 import io.faultline.model.runtime.NativeLaunch;
 import io.faultline.model.runtime.NativeSpec;
-import io.faultline.model.runtime.ProcessSpec;
+import io.faultline.model.runtime.ProcessSpecs;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -129,7 +129,7 @@ class NativeProgramTest {
     @Test
     void itReachesAJavaProgramByNameOverTheSimulatedNetwork() {
         var server =
-                new ProcessSpec(
+                ProcessSpecs.plain(
                         new NodeId("n1"),
                         List.of(Path.of("target/test-classes")),
                         Server.class.getName(),
