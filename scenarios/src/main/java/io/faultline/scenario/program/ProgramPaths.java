@@ -107,12 +107,12 @@ public record ProgramPaths(DataFiles inputs) {
         if (given instanceof Mapping build) {
             return changed(build, DIRECTORY, this::project);
         }
-        return given instanceof Scalar(var place, _, var type)
-                        && type != Yaml.Type.REFUSED
-                        && type != Yaml.Type.NULL
-                        && folder(given) instanceof Scalar directory
-                ? new Scalar(place, directory.text(), Yaml.Type.TEXT)
-                : given;
+        if (!(given instanceof Scalar(var place, var text, var type))
+                || type == Yaml.Type.REFUSED
+                || type == Yaml.Type.NULL) {
+            return given;
+        }
+        return folder(new Scalar(place, text, Yaml.Type.TEXT), true);
     }
 
     private Yaml versions(Yaml given) {
@@ -195,25 +195,16 @@ public record ProgramPaths(DataFiles inputs) {
         }
         var file = ClassPath.inFull(Path.of(text), folder(place));
         if (!Files.exists(file)) {
-            missing("file", given, text);
+            missing("file", place, text);
         }
         return new Scalar(place, file.toString(), type);
     }
 
-    private void missing(String what, Yaml given, String text) {
-        var place = folder(given.place()).resolve(text).normalize();
-        var hint = ClassPath.hint(place);
-        inputs.problems()
-                .add(
-                        given.place(),
-                        "no such %s: %s%s"
-                                .formatted(what, place, hint.isEmpty() ? ifMoved(given) : hint));
-    }
-
-    private String ifMoved(Yaml given) {
-        return given instanceof Scalar(var place, var text, _)
-                ? ClassPath.ifMoved(text, folder(place))
-                : "";
+    private void missing(String what, Place place, String text) {
+        var path = folder(place).resolve(text).normalize();
+        var hint = ClassPath.hint(path);
+        var remedy = hint.isEmpty() ? ClassPath.ifMoved(text, folder(place)) : hint;
+        inputs.problems().add(place, "no such %s: %s%s".formatted(what, path, remedy));
     }
 
     private static Mapping changed(Mapping mapping, String key, UnaryOperator<Yaml> change) {
@@ -238,7 +229,8 @@ public record ProgramPaths(DataFiles inputs) {
             return new Scalar(place, whole(text, place), type);
         } catch (IllegalArgumentException e) {
             boolean hasHint = e.getMessage().contains(" — ");
-            inputs.problems().add(place, e.getMessage() + (hasHint ? "" : ifMoved(given)));
+            var remedy = hasHint ? "" : ClassPath.ifMoved(text, folder(place));
+            inputs.problems().add(place, e.getMessage() + remedy);
             return given;
         }
     }
@@ -273,15 +265,21 @@ public record ProgramPaths(DataFiles inputs) {
     }
 
     private Yaml folder(Yaml given) {
+        return folder(given, false);
+    }
+
+    /// @param isQuotedInFull whether an error gives the absolute path, as those of builds do
+    private Yaml folder(Yaml given, boolean isQuotedInFull) {
         if (!(given instanceof Scalar(var place, var text, var type))) {
             return given;
         }
         try {
             var folder = ClassPath.inFull(Path.of(text), folder(place));
+            var resolved = new Scalar(place, folder.toString(), type);
             if (!Files.isDirectory(folder)) {
-                missing("directory", given, text);
+                missing("directory", place, isQuotedInFull ? resolved.text() : text);
             }
-            return new Scalar(place, folder.toString(), type);
+            return resolved;
         } catch (InvalidPathException e) {
             inputs.problems().add(place, "'" + text + "' is not a valid directory name");
             return given;

@@ -279,7 +279,7 @@ class ProjectTest {
     @Test
     void aDirectoryWithoutABuildIsRefused() {
         refuses(".", "project must be a directory with a pom.xml");
-        refuses("../sum", "no such directory", "did you mean 'sim'?");
+        refuses("../sum", "no such directory: " + root.resolve("sum"), "did you mean 'sim'?");
     }
 
     @Test
