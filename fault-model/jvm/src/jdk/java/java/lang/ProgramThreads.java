@@ -3,6 +3,7 @@ package java.lang;
 import io.faultline.jdk.AddedTo;
 import io.faultline.jdk.Carriers;
 import io.faultline.jdk.InPlaceOf;
+import io.faultline.jdk.Platform;
 import io.faultline.jdk.Refusal;
 import io.faultline.jdk.SimulatedJvm;
 
@@ -190,22 +191,28 @@ public final class ProgramThreads {
 
     /// Returns a human-readable explanation of why the running thread is stuck.
     ///
-    /// @param looks how many times the watchdog has found the same step still running
     /// @return null if it is too early to tell
-    public static String obstacle(int looks) {
+    public static String obstacle(Platform.Stall stall) {
         var thread = running;
         var state = thread.threadState();
-        boolean isBlocked = state != Thread.State.RUNNABLE;
+
         var initialiser =
                 SimulatedJvm.staying()
                         .flatMap(it -> Stream.of(it.getStackTrace()))
                         .filter(frame -> frame.getMethodName().equals("<clinit>"))
                         .findFirst();
-        if (looks < (isBlocked || initialiser.isPresent() ? 2 : 5)) {
+        boolean isBlocked = state != Thread.State.RUNNABLE;
+        if (stall == Platform.Stall.BLOCKED && !isBlocked && initialiser.isEmpty()) {
             return null;
         }
         var what = "thread '" + thread.getName() + "' ";
         var where = ", at " + StuckThreads.line(thread);
+        if (stall == Platform.Stall.BUSY) {
+            return what
+                    + "has used ten seconds of processor time in one call"
+                    + where
+                    + "; give that call less work";
+        }
         if (isBlocked) {
             return what
                     + "waits for a monitor inside the JVM, where the simulation cannot run its"
@@ -215,7 +222,10 @@ public final class ProgramThreads {
                     + " callback that makes it";
         }
         return initialiser.isEmpty()
-                ? what + StuckThreads.BUSY + where + "; give that call less work"
+                ? what
+                        + "is blocked in native code, outside the simulation"
+                        + where
+                        + "; avoid that call"
                 : what
                         + "needs a class whose static initialiser is blocked on another thread, in "
                         + initialiser.get()

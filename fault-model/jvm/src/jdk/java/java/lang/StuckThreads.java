@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /// between two calls of [#find].
 public final class StuckThreads {
 
-    static final String BUSY = "works on and on without waiting for anything";
+    private static final String BUSY = "works on and on without waiting for anything";
 
     /// The pause count of each thread at the last check, by thread id.
     private Map<Long, Integer> before = Map.of();

@@ -486,7 +486,6 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
     private final class Stretch implements Platform.Step {
         private final Runnable step;
         private final long since;
-        private int looks;
 
         /// @param since when the thread last blocked
         Stretch(Runnable step, long since) {
@@ -509,9 +508,9 @@ public final class SimulatedJvm extends ForkJoinPool implements GuestJvm {
         }
 
         @Override
-        public String obstacle() {
+        public String obstacle(Platform.Stall stall) {
             // A thread at a breakpoint looks like one that is stuck.
-            return Debugging.IS_ON ? null : ProgramThreads.obstacle(++looks);
+            return Debugging.IS_ON ? null : ProgramThreads.obstacle(stall);
         }
     }
 

@@ -38,9 +38,21 @@ public interface Platform {
 
         void run();
 
-        /// Explains why the step will not finish; null if it still may. A watchdog thread calls
-        /// this every two seconds of real time.
-        String obstacle();
+        /// Explains why a stalled step will not finish; null if it still may. A watchdog thread
+        /// calls this.
+        String obstacle(Stall stall);
+    }
+
+    /// How a step that takes long has used the processor.
+    enum Stall {
+        /// It has computed for too long.
+        BUSY,
+
+        /// It has not run for a few seconds.
+        BLOCKED,
+
+        /// It has not run for so long that no cause needs to be known.
+        ABANDONED
     }
 
     /// Samples the number of preemption points until the next preemption; negative if preemption is

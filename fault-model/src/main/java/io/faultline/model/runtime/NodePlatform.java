@@ -113,17 +113,24 @@ public final class NodePlatform implements Platform {
     }
 
     /// The event in which a thread runs until it next blocks.
-    private static final class GoesOn extends PostedEvent {
+    private static final class ThreadStep extends PostedEvent {
         private final Guest guest;
         private final Step step;
 
-        GoesOn(Guest guest, Step step) {
+        /// The id of the platform thread that carries the step.
+        private long carrier;
+
+        /// Created by the watchdog thread, because few steps last until it first looks.
+        private StepWatchdog watchdog;
+
+        ThreadStep(Guest guest, Step step) {
             this.guest = guest;
             this.step = step;
         }
 
         @Override
         protected void run() {
+            carrier = Thread.currentThread().threadId();
             step.run();
         }
 
@@ -134,7 +141,12 @@ public final class NodePlatform implements Platform {
 
         @Override
         protected Optional<RuntimeException> obstacle() {
-            return Optional.ofNullable(step.obstacle())
+            if (carrier == 0) {
+                return Optional.empty();
+            }
+            watchdog = watchdog == null ? new StepWatchdog() : watchdog;
+            return watchdog.sample(carrier)
+                    .map(step::obstacle)
                     .map(why -> new UnsupportedInSimulation(guest + " makes no progress: " + why));
         }
 
@@ -150,7 +162,7 @@ public final class NodePlatform implements Platform {
     }
 
     private void post(Step step) {
-        Simulation.current("a program").post(new GoesOn(guest, step));
+        Simulation.current("a program").post(new ThreadStep(guest, step));
     }
 
     @Override

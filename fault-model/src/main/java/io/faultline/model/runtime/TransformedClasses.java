@@ -84,8 +84,24 @@ public final class TransformedClasses {
     }
 
     /// Stores what this JVM has transformed. No program may be running.
-    public static synchronized void saveAll() {
-        OPEN.values().forEach(TransformedClasses::save);
+    public static void saveAll() {
+        List<TransformedClasses> all;
+        synchronized (TransformedClasses.class) {
+            all = List.copyOf(OPEN.values());
+        }
+        all.forEach(TransformedClasses::save);
+    }
+
+    /// Stores it although a program may still be running, or be stuck while it holds a lock of this
+    /// class. The run has been aborted, so it no longer needs to be deterministic.
+    ///
+    /// @return the thread that does so
+    public static Thread saveAllInBackground() {
+        // Builders make virtual threads in this JVM, which cannot run beside a program.
+        var thread = new Thread(TransformedClasses::saveAll, "class cache");
+        thread.setDaemon(true);
+        thread.start();
+        return thread;
     }
 
     /// Returns the cached result for a class, or else transforms it.

@@ -4,12 +4,23 @@ import io.faultline.scenario.Run;
 import io.faultline.scenario.worker.SimulationHandle;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/// A watchdog that interrupts a simulation run once it exceeds a wall-clock time limit. The timer
-/// stops when the simulation ends, so checking the results does not count.
+/// A watchdog that interrupts a simulation run once it exceeds a time limit. The timer stops when
+/// the simulation ends, so checking the results does not count.
+///
+/// For a run in a worker JVM, the time spent waiting for a processor does not count either, so the
+/// load on the machine makes no difference.
 final class RunTimeout implements Run.Watcher, AutoCloseable {
+
+    private static final Duration PERIOD = Duration.ofSeconds(2);
+
+    /// The most processor time that a blocked worker uses in a period, for its progress reports.
+    private static final Duration BLOCKED = Duration.ofMillis(20);
 
     private final Duration limit;
     private CompletableFuture<Boolean> expired = new CompletableFuture<>();
@@ -23,12 +34,41 @@ final class RunTimeout implements Run.Watcher, AutoCloseable {
     public void runs(SimulationHandle simulation) {
         close();
         expired = new CompletableFuture<>();
-        expired.completeOnTimeout(true, limit.toNanos(), TimeUnit.NANOSECONDS)
-                .thenAccept(isLate -> {
-                    if (isLate) {
-                        simulation.interrupt();
+        watch(simulation, expired, limit, simulation.processorTime());
+    }
+
+    /// @param before the processor time at the beginning of the next period
+    private static void watch(
+            SimulationHandle simulation,
+            CompletableFuture<Boolean> expired,
+            Duration left,
+            Optional<Duration> before) {
+        if (!left.isPositive()) {
+            if (expired.complete(true)) {
+                simulation.interrupt();
+            }
+            return;
+        }
+        var period = Collections.min(List.of(left, PERIOD));
+        CompletableFuture.delayedExecutor(period.toNanos(), TimeUnit.NANOSECONDS, Runnable::run)
+                .execute(() -> {
+                    if (!expired.isDone()) {
+                        var now = simulation.processorTime();
+                        watch(
+                                simulation,
+                                expired,
+                                left.minus(
+                                        charged(period, now.flatMap(it -> before.map(it::minus)))),
+                                now);
                     }
                 });
+    }
+
+    /// The part of a period that counts. A run that uses almost no processor time is blocked, not
+    /// slowed down, and so the whole period counts.
+    static Duration charged(Duration period, Optional<Duration> used) {
+        return used.filter(it -> it.compareTo(BLOCKED) > 0 && it.compareTo(period) < 0)
+                .orElse(period);
     }
 
     @Override

@@ -92,10 +92,10 @@ final class SearchCommand implements Callable<Integer> {
             names = "--run-timeout",
             paramLabel = "TIME",
             description =
-                    "The wall-clock time limit per seed; a run that exceeds it is inconclusive, and"
-                        + " --resume runs it again. Default for programs: 10m, or --budget if that"
-                        + " is less, but at least 1m. Models have no default: limits.events bounds"
-                        + " them.",
+                    "The time limit per seed; for programs, waiting for a processor does not count."
+                        + " A run that exceeds it is inconclusive, and --resume runs it again."
+                        + " Default for programs: 10m, or --budget if that is less, but at least"
+                        + " 1m. Models have no default: limits.events bounds them.",
             converter = OptionConverters.TimeBudget.class)
     private Duration runTimeout;
 

@@ -1,6 +1,7 @@
 package io.faultline.scenario.execution;
 
 import io.faultline.kernel.Agenda;
+import io.faultline.kernel.Progress;
 import io.faultline.kernel.SimTime;
 import io.faultline.model.runtime.LoaderPool;
 import io.faultline.model.runtime.NativeCodeObserver;
@@ -38,6 +39,9 @@ record RunJob(
         Agenda agenda,
         boolean tracesCalls)
         implements WorkerJob<SimulationOutput> {
+
+    /// How long an aborted run waits for its instrumented classes to be saved.
+    private static final long SAVE_MILLIS = 30_000;
 
     static RunJob of(Scenario scenario, Run.Options options) {
         var whole = scenario.withPrograms(it -> it.with(PreparedPrograms.of(it.code())));
@@ -79,12 +83,40 @@ record RunJob(
 
     private SimulationOutput run(Consumer<SimulationHandle> watcher, InspectionPoints stops) {
         var remains =
-                LoaderPool.run(() -> simulate(watcher, stops), SimulationOutput::hasStopped)
+                LoaderPool.run(
+                                () -> simulate(it -> watcher.accept(new Saving(it)), stops),
+                                SimulationOutput::hasStopped)
                         .orElseThrow(TaintedJvmException::new);
         if (remains.hasStopped()) {
             TransformedClasses.saveAll();
+        } else if (remains.memory().isEmpty()) {
+            awaitSave();
         }
         return remains;
+    }
+
+    private static void awaitSave() {
+        try {
+            TransformedClasses.saveAllInBackground().join(SAVE_MILLIS);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /// Saves the instrumented classes at an interrupt, because a worker that does not stop in time
+    /// is killed.
+    private record Saving(SimulationHandle simulation) implements SimulationHandle {
+
+        @Override
+        public Progress progress() {
+            return simulation.progress();
+        }
+
+        @Override
+        public void interrupt() {
+            simulation.interrupt();
+            TransformedClasses.saveAllInBackground();
+        }
     }
 
     /// Runs the simulation, and leaves its programs in memory.

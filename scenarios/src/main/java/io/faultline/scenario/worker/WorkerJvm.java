@@ -12,13 +12,16 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// The parent's handle to one worker JVM: a child process that runs [JobMain] and executes jobs one
 /// at a time. Sends jobs and receives progress and results over the child's standard streams. The
@@ -183,6 +186,13 @@ final class WorkerJvm implements AutoCloseable {
         @Override
         public Progress progress() {
             return progress;
+        }
+
+        @Override
+        public Optional<Duration> processorTime() {
+            return Stream.concat(Stream.of(process.toHandle()), process.descendants())
+                    .flatMap(it -> it.info().totalCpuDuration().stream())
+                    .reduce(Duration::plus);
         }
 
         /// Interrupts the job, and kills the worker if it does not stop in time, as when it is

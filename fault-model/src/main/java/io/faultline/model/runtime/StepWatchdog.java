@@ -1,0 +1,64 @@
+package io.faultline.model.runtime;
+
+import io.faultline.jdk.Platform.Stall;
+
+import java.lang.management.ManagementFactory;
+import java.util.Optional;
+
+/// Decides whether one step of a Java thread will never end, by the processor time that the thread
+/// uses. The load on the machine therefore makes no difference.
+///
+/// A loop in a program's own code is preempted, so only a call into the JDK or a recursion can be
+/// endless. A step that loads classes is making progress, however long Faultline takes to
+/// instrument them.
+final class StepWatchdog {
+
+    /// The processor time that a step may use without loading a class, in nanoseconds. The first
+    /// sample follows up to two seconds more.
+    private static final long BUSY = 8_000_000_000L;
+
+    /// A blocked thread wakes now and then, but uses less than this between two samples.
+    private static final long IDLE = 1_000_000;
+
+    /// The samples after which an idle thread counts as blocked, and as blocked for good.
+    private static final int BLOCKED_SAMPLES = 2;
+
+    private static final int ABANDONED_SAMPLES = 10;
+
+    private long classes = -1;
+    private long lastProcessorTime;
+    private long used;
+    private int idleSamples;
+
+    /// Samples a platform thread. Called every two seconds of real time.
+    Optional<Stall> sample(long thread) {
+        return sample(
+                ManagementFactory.getThreadMXBean().getThreadCpuTime(thread),
+                ManagementFactory.getClassLoadingMXBean().getTotalLoadedClassCount());
+    }
+
+    /// @param processorTime that of the thread, in nanoseconds; negative while it runs the
+    ///   simulator's own code under the id of the program's thread
+    /// @param loaded the number of classes that the JVM has loaded
+    Optional<Stall> sample(long processorTime, long loaded) {
+        if (loaded != classes) {
+            classes = loaded;
+            used = 0;
+            idleSamples = 0;
+            lastProcessorTime = processorTime;
+        } else if (processorTime < 0 || lastProcessorTime < 0) {
+            idleSamples++;
+            lastProcessorTime = Math.max(processorTime, lastProcessorTime);
+            return Optional.of(Stall.ABANDONED).filter(_ -> idleSamples >= ABANDONED_SAMPLES);
+        } else {
+            used += processorTime - lastProcessorTime;
+            idleSamples = processorTime - lastProcessorTime < IDLE ? idleSamples + 1 : 0;
+            lastProcessorTime = processorTime;
+        }
+        if (used >= BUSY) {
+            return Optional.of(Stall.BUSY);
+        }
+        return Optional.of(idleSamples >= ABANDONED_SAMPLES ? Stall.ABANDONED : Stall.BLOCKED)
+                .filter(_ -> idleSamples >= BLOCKED_SAMPLES);
+    }
+}

@@ -1,0 +1,45 @@
+package io.faultline.model.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.jdk.Platform.Stall;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+class StepWatchdogTest {
+
+    private static final long SECOND = 1_000_000_000;
+
+    /// The first verdict in a number of samples, between which the thread uses some processor time
+    /// and the JVM loads some classes.
+    private static Optional<Stall> after(int samples, long nanos, int classes) {
+        var watchdog = new StepWatchdog();
+        return IntStream.range(0, samples)
+                .mapToObj(i -> watchdog.sample(i * nanos, (long) i * classes))
+                .flatMap(Optional::stream)
+                .findFirst();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 20, 100})
+    void aStepIsEndedByItsProcessorTimeWhateverTheLoad(int slowdown) {
+        assertThat(after(4 * slowdown, 2 * SECOND / slowdown, 0)).isEmpty();
+        assertThat(after(4 * slowdown + 1, 2 * SECOND / slowdown, 0)).contains(Stall.BUSY);
+    }
+
+    @Test
+    void aStepThatLoadsClassesIsNeverEnded() {
+        assertThat(after(1000, 2 * SECOND, 1)).isEmpty();
+    }
+
+    @Test
+    void aStepThatUsesNoProcessorTimeIsBlocked() {
+        assertThat(after(2, 0, 0)).isEmpty();
+        assertThat(after(3, 0, 0)).contains(Stall.BLOCKED);
+    }
+}
