@@ -1,5 +1,7 @@
 package io.faultline.model.fault;
 
+import io.faultline.kernel.Annotation;
+import io.faultline.kernel.Simulation;
 import io.faultline.kernel.entity.Kronos;
 import io.faultline.kernel.random.RandomStream;
 import io.faultline.model.World;
@@ -27,6 +29,9 @@ public final class Effect {
     private Optional<UpcomingFailure> expected = Optional.empty();
     private boolean taken;
     private boolean hasEnd;
+
+    /// The trace index of the injection.
+    private int injection;
 
     Effect(int fault, String kind, FaultAllowance allowance) {
         this.fault = fault;
@@ -81,6 +86,17 @@ public final class Effect {
             taken = true;
             Kronos.observe(new FaultTookEffect(fault, occurrence));
         }
+    }
+
+    /// The next entry of the trace is its injection.
+    void injecting() {
+        injection = Simulation.current("a fault").trace().size();
+    }
+
+    /// The programs have kept the fault from changing anything so far.
+    void prevented(String reason) {
+        var trace = Simulation.current("a fault").trace();
+        new Annotation<>(trace.get(injection), new PreventedFault(fault, reason)).addTo(trace);
     }
 
     /// Asks the budget of the run, if it has one, whether partitions may be taken out now. If not,

@@ -136,6 +136,7 @@ public class FaultPlan {
         if (!effect.mayTakeOut(fault.takesOut(world, effect))) {
             return;
         }
+        effect.injecting();
         Kronos.observe(
                 new FaultInjected(
                         planned.number,

@@ -1,5 +1,6 @@
 package io.faultline.model.fault;
 
+import io.faultline.kernel.SimTime;
 import io.faultline.kernel.entity.Kronos;
 import io.faultline.model.Definition;
 import io.faultline.model.Kind;
@@ -62,7 +63,9 @@ public record IdleTimeout(
         private final Effect effect;
         private final Map<Flow, Long> lastPacket; // its order has no effect
         private final Set<Flow> reported = new HashSet<>(); // looked up, never iterated
+        private final long start = Kronos.currentTime();
         private boolean isOver;
+        private boolean isPrevented;
 
         Gateway(IdleTimeout fault, Node node, Flows flows, Effect effect) {
             this.fault = fault;
@@ -92,6 +95,13 @@ public record IdleTimeout(
                 lastPacket.remove(flow);
             } else {
                 lastPacket.put(flow, Kronos.currentTime());
+                if (!isPrevented && isExpired(start)) {
+                    isPrevented = true;
+                    effect.prevented(
+                            "no connection was used after "
+                                    + SimTime.format(fault.idle.toNanos())
+                                    + " without a packet");
+                }
             }
             return Verdict.PASS;
         }

@@ -1,6 +1,8 @@
 package io.faultline.scenario.judge;
 
+import io.faultline.kernel.Annotation;
 import io.faultline.kernel.Trace;
+import io.faultline.model.fault.PreventedFault;
 import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.Observed.FaultSkipped;
 import io.faultline.model.observation.Observed.FaultTookEffect;
@@ -73,10 +75,11 @@ final class CoverageCheck implements Check {
         var trace = run.trace();
         long effective =
                 trace.all(FaultTookEffect.class).map(FaultTookEffect::fault).distinct().count();
+        boolean isPrevented = !Annotation.in(trace, PreventedFault.class).isEmpty();
         return new Judgement(
                 CheckKind.FAULT_EFFECTS.id(),
                 Concern.COVERAGE,
-                effective > 0 ? Answer.HELD : Answer.INCONCLUSIVE,
+                effective > 0 || isPrevented ? Answer.HELD : Answer.INCONCLUSIVE,
                 effective
                         + " of "
                         + planned

@@ -1,7 +1,9 @@
 package io.faultline.scenario.judge;
 
+import io.faultline.kernel.Annotation;
 import io.faultline.kernel.Trace;
 import io.faultline.model.Kind;
+import io.faultline.model.fault.PreventedFault;
 import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.Observed.FaultSkipped;
 import io.faultline.model.observation.Observed.FaultTookEffect;
@@ -54,12 +56,18 @@ public record IneffectiveFaults(Scenario scenario, Set<Integer> without, Trace t
                 .formatted(
                         position,
                         Kind.name(planned.fault()),
-                        injected.map(IneffectiveFaults::changedNothing)
+                        injected.map(it -> changedNothing(position, it))
                                 .orElseGet(() -> "never fired: " + neverFired(planned)));
     }
 
-    private static String changedNothing(Trace.Entry entry) {
-        return "fired at %s, but found no target that it could affect".formatted(entry.time());
+    private String changedNothing(int position, Trace.Entry entry) {
+        return Annotation.in(trace, PreventedFault.class).stream()
+                .filter(it -> it.value().fault() == position)
+                .findFirst()
+                .map(it -> "was prevented: " + it.value().reason())
+                .orElse(
+                        "fired at %s, but found no target that it could affect"
+                                .formatted(entry.time()));
     }
 
     private String neverFired(PlannedFault planned) {

@@ -17,6 +17,11 @@ final class SocketOptionValues {
     /// `rmem_max` and `wmem_max`.
     private static final int MOST_CHOSEN = 212_992;
 
+    /// `MAX_TCP_KEEPIDLE`, which equals `MAX_TCP_KEEPINTVL`, and `MAX_TCP_KEEPCNT`.
+    private static final int MOST_KEEPALIVE_SECONDS = 32_767;
+
+    private static final int MOST_KEEPALIVE_PROBES = 127;
+
     private static final int ANY = Integer.MAX_VALUE;
 
     private final int[] values;
@@ -48,11 +53,11 @@ final class SocketOptionValues {
         IP_MULTICAST_LOOP(0, 34, 1, 1),
         TCP_NODELAY(6, 1, 0, 1),
         /// The idle seconds before the first keepalive probe.
-        TCP_KEEPIDLE(6, 4, 7200, ANY),
+        TCP_KEEPIDLE(6, 4, 7200, MOST_KEEPALIVE_SECONDS),
         /// The seconds between keepalive probes.
-        TCP_KEEPINTVL(6, 5, 75, ANY),
+        TCP_KEEPINTVL(6, 5, 75, MOST_KEEPALIVE_SECONDS),
         /// The number of keepalive probes.
-        TCP_KEEPCNT(6, 6, 9, ANY),
+        TCP_KEEPCNT(6, 6, 9, MOST_KEEPALIVE_PROBES),
         /// Whether acknowledgements are sent without delay. A connection changes it by itself.
         TCP_QUICKACK(6, 12, 1, 1);
 
@@ -115,11 +120,18 @@ final class SocketOptionValues {
 
     /// Sets an option.
     ///
-    /// @return 0, or the same error as [#get] for an unknown option
+    /// @return 0, the same error as [#get] for an unknown option, or [Errno#EINVAL], negated
     int set(int level, int number, int value) {
         var option = Option.of(level, number);
         if (option == null) {
             return -Errno.ENOPROTOOPT;
+        }
+        boolean isKeepalive =
+                option == Option.TCP_KEEPIDLE
+                        || option == Option.TCP_KEEPINTVL
+                        || option == Option.TCP_KEEPCNT;
+        if (isKeepalive && (value < 1 || value > option.most)) {
+            return -Errno.EINVAL;
         }
         values[option.ordinal()] = Math.min(value, option.most);
         return 0;
