@@ -16,7 +16,6 @@ import io.faultline.scenario.format.Names;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// Generates single random faults within the limits of a scenario's [Swarm] (its settings for
 /// random fault injection), for a search planner that chooses the times and target hosts itself.
@@ -53,18 +52,7 @@ public final class FaultSampler {
 
     /// The kinds that may be sampled.
     public List<String> kinds() {
-        // A swarm omits `kill` only to keep the plans of released seeds.
-        var kill =
-                Stream.of(Kind.name(Kill.class))
-                        .filter(kind ->
-                                swarm.hasDefaultKinds(scenario) && !swarm.without().contains(kind));
-        return Stream.of(
-                        swarm.permitted(scenario).stream(),
-                        kill,
-                        swarm.connectionKinds(scenario).stream())
-                .flatMap(it -> it)
-                .distinct()
-                .toList();
+        return swarm.generated(scenario);
     }
 
     /// Whether a fault of this kind takes its victims out of service, whatever they do.

@@ -26,7 +26,6 @@ import io.faultline.model.fault.RackOutage;
 import io.faultline.model.fault.RackSplit;
 import io.faultline.model.fault.RegionOutage;
 import io.faultline.model.fault.ZoneOutage;
-import io.faultline.scenario.client.ClientDefaults;
 import io.faultline.scenario.format.Names;
 import io.faultline.scenario.format.Span;
 
@@ -64,12 +63,13 @@ public record Swarm(
                         byDefault = "100%")
                 Probability strength,
         @Setting(
-                        "the kinds of faults to generate; default: all but kill, disk-full,"
-                            + " cover-up, lying-votes, address-change, idle-timeout and the outages"
-                            + " of racks, zones and regions; with clients, crashes, kills, stops,"
-                            + " pauses, slowness, clock skew and the faults of the network,"
-                            + " connections and DNS. Kinds that cannot affect a scenario's programs"
-                            + " are skipped, and models get no faults of connections or DNS")
+                        "the kinds of faults to generate; default for models: all but kill,"
+                            + " disk-full, cover-up, lying-votes, address-change, idle-timeout and"
+                            + " the outages of racks, zones and regions; for programs: crashes,"
+                            + " kills, stops, pauses, slowness, clock skew and the faults of the"
+                            + " network, connections and DNS. Kinds that cannot affect a scenario's"
+                            + " programs are skipped, and models get no faults of connections or"
+                            + " DNS")
                 List<String> kinds,
         @Setting("the kinds of faults to exclude") List<String> without,
         @Setting(
@@ -304,16 +304,41 @@ public record Swarm(
     /// Whether the scenario leaves the kinds of faults to the default.
     public boolean hasDefaultKinds(Scenario scenario) {
         return kinds.isEmpty()
-                || scenario.clients().isPresent() && ClientDefaults.areDefaultKinds(kinds);
+                || kinds.equals(
+                        scenario.clients().isPresent()
+                                ? ProgramFault.DEFAULT_KINDS
+                                : formerKinds(scenario));
+    }
+
+    /// The default kinds of releases up to 5b83a76 for programs without declared clients. As
+    /// `kinds`, they give each seed the faults that it had then.
+    public static List<String> formerKinds(Scenario scenario) {
+        return permitted(List.of(), List.of()).stream()
+                .filter(kind -> !RARE.contains(kind))
+                .filter(kind -> scenario.topology().racks() > 1 || !kind.equals(RACK_SPLIT))
+                .toList();
+    }
+
+    /// All kinds that a seed may generate for a scenario.
+    public List<String> generated(Scenario scenario) {
+        return faults == 0
+                ? List.of()
+                : Stream.concat(permitted(scenario).stream(), connectionKinds(scenario).stream())
+                        .toList();
     }
 
     /// Those that may be drawn for a system. Where every zone is one rack, racks fall apart as
     /// zones do, so that is drawn only if it is asked for.
     List<String> permitted(Scenario scenario) {
-        var all =
+        var chosen =
+                kinds.isEmpty() && scenario.system().isBlackBox()
+                        ? ProgramFault.DEFAULT_KINDS
+                        : kinds;
+        var common =
                 permitted().stream()
-                        .filter(kind -> !RARE.contains(kind) || kinds.contains(kind))
+                        .filter(kind -> !RARE.contains(kind) || chosen.contains(kind))
                         .toList();
+        var all = narrowed(common, chosen::contains);
         boolean asZones = scenario.topology().racks() == 1 && !kinds.contains(RACK_SPLIT);
         var usual = narrowed(all, kind -> !asZones || !kind.equals(RACK_SPLIT));
         var types = Names.kinds(Fault.class);

@@ -6,6 +6,7 @@ import io.faultline.model.Kind;
 import io.faultline.model.fault.Fault;
 import io.faultline.model.fault.MessageDelay;
 import io.faultline.model.fault.PartialSplit;
+import io.faultline.model.fault.ProgramFault;
 import io.faultline.model.fault.SlowNode;
 import io.faultline.scenario.format.Span;
 
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /// The faults that a swarm generates for programs.
 class ProgramSwarmTest {
@@ -79,12 +81,30 @@ class ProgramSwarmTest {
     }
 
     @Test
-    void kindsThatCannotAffectTheProgramsAreSkipped() {
+    void programsWithoutDeclaredClientsGetTheCommonDefaultKinds() {
         assertThat(kinds(SYSTEM, Map.of()))
-                .contains("crash", "bridge", "majorities-ring", "partial-split", "message-loss")
-                .doesNotContain(
-                        "failing-recovery", "region-split", "zone-split", "thread-starvation");
-        assertThat(kinds(SYSTEM, Map.of("programs.stepTime", "1ms", "topology.regions", "[a, b]")))
+                .contains("kill")
+                .hasSameElementsAs(
+                        Stream.of(ProgramFault.DEFAULT_KINDS, Swarm.CONNECTION_KINDS)
+                                .flatMap(List::stream)
+                                .toList());
+    }
+
+    @Test
+    void kindsThatCannotAffectTheProgramsAreSkipped() {
+        var asked = "[bridge, failing-recovery, region-split, zone-split, thread-starvation]";
+
+        assertThat(kinds(SYSTEM, Map.of("swarm.kinds", asked))).containsOnly("bridge");
+        assertThat(
+                        kinds(
+                                SYSTEM,
+                                Map.of(
+                                        "swarm.kinds",
+                                        asked,
+                                        "programs.stepTime",
+                                        "1ms",
+                                        "topology.regions",
+                                        "[a, b]")))
                 .contains("region-split", "thread-starvation");
     }
 

@@ -28,6 +28,9 @@ public record VersionStamp(List<String> versions) {
     /// The releases up to 53b80d3. Later ones do not belong here.
     private static final List<String> BEFORE_CONNECTION_FAULTS = RELEASES.subList(0, 2);
 
+    /// The releases up to 5b83a76. Later ones do not belong here.
+    private static final List<String> BEFORE_ONE_SWARM = RELEASES.subList(0, 3);
+
     private static final String AND = ", ";
 
     public VersionStamp {
@@ -90,6 +93,11 @@ public record VersionStamp(List<String> versions) {
     public boolean precedeConnectionFaults() {
         return versions.stream()
                 .allMatch(it -> !namesCommit(it) || BEFORE_CONNECTION_FAULTS.contains(it));
+    }
+
+    /// Whether they precede the common default swarm of all programs, and `clients.settleWithin`.
+    public boolean precedeOneSwarm() {
+        return versions.stream().allMatch(it -> !namesCommit(it) || BEFORE_ONE_SWARM.contains(it));
     }
 
     private static boolean namesCommit(String version) {

@@ -1,6 +1,7 @@
 package io.faultline.scenario.client;
 
 import io.faultline.driver.Placeholders;
+import io.faultline.model.fault.ProgramFault;
 import io.faultline.scenario.format.JsonText;
 import io.faultline.scenario.format.Yaml;
 import io.faultline.scenario.format.Yaml.Entry;
@@ -19,28 +20,7 @@ public final class ClientDefaults {
 
     private static final String CLIENTS = "clients";
 
-    /// The default fault kinds, which a service with one database must survive without data loss.
-    private static final List<String> FAULTS =
-            List.of(
-                    "crash",
-                    "kill",
-                    "graceful-stop",
-                    "pause",
-                    "slow-node",
-                    "slow-disk",
-                    "clock-skew",
-                    "isolation",
-                    "network-split",
-                    "clogged-link",
-                    "message-loss",
-                    "message-delay");
-
     private ClientDefaults() {}
-
-    /// Whether these are the kinds of faults that a swarm gets by default.
-    public static boolean areDefaultKinds(List<String> kinds) {
-        return FAULTS.equals(kinds);
-    }
 
     /// Hides the placeholders of requests from the substitution of parameters.
     public static Mapping escapePlaceholders(Mapping scenario) {
@@ -124,7 +104,7 @@ public final class ClientDefaults {
                         completed(
                                 completed(swarm, "nodes", servers),
                                 "kinds",
-                                FAULTS.stream()
+                                ProgramFault.DEFAULT_KINDS.stream()
                                         .<Yaml>map(kind ->
                                                 new Scalar(swarm.place(), kind, Yaml.Type.TEXT))
                                         .toList()))

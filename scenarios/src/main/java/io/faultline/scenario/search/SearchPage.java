@@ -58,6 +58,7 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
         report.baseline().ifPresent(it -> baseline(it, html));
         groups(html);
         assertions(html);
+        unexercised(html);
         found(html);
         new DistributionTables(report.summary()).write(html);
         report.guided()
@@ -168,6 +169,16 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
                     "… and "
                             + Quantity.count(groups.size() - MOST_GROUPS)
                             + " more; see summary.json.");
+        }
+    }
+
+    private void unexercised(Html html) {
+        if (!report.unexercisedKinds().isEmpty()) {
+            CampaignHtml.section("Faults that no seed exercised", html);
+            html.write(
+                    "<div class=\"card\"><p>%s. These took effect in no run; search more seeds, or"
+                            + " name them in <code>swarm.kinds</code>.</p></div>\n",
+                    String.join(", ", report.unexercisedKinds()));
         }
     }
 

@@ -24,6 +24,7 @@ import io.faultline.scenario.shrink.ShrinkReport;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -190,6 +191,18 @@ public record SearchReport(
         return summary.coverage().missing(kinds);
     }
 
+    /// The kinds of fault that the swarm of programs may generate, and that took effect in no run.
+    List<String> unexercisedKinds() {
+        var scenario = plan.scenario();
+        return scenario
+                .swarm()
+                .filter(_ -> scenario.system().isBlackBox() && summary.runs() > 0)
+                .stream()
+                .flatMap(swarm -> swarm.generated(scenario).stream())
+                .filter(kind -> !summary.coverage().runs().containsKey(kind))
+                .toList();
+    }
+
     /// The failure groups, ordered by severity and then by size.
     List<Map.Entry<String, SearchSummary.Group>> groups() {
         return summary.groups().entrySet().stream()
@@ -283,14 +296,20 @@ public record SearchReport(
                                                         .with("confidence", 0.95)
                                                         .with("low", it.low())
                                                         .with("high", it.high())))
-                        .with(
-                                "coverage",
-                                new JsonObject()
-                                        .with("runs", summary.coverage().runs())
-                                        .with("never", neverHitTogether()))
+                        .with("coverage", coverage())
                         .with("metrics", JsonResult.measurements(summary.measurements()))
                         .with("withoutFaults", baseline.map(SearchReport::json));
         return guided.map(it -> json.with("guided", it.json())).orElse(json).text();
+    }
+
+    private JsonObject coverage() {
+        var json =
+                new JsonObject()
+                        .with("runs", summary.coverage().runs())
+                        .with("never", neverHitTogether());
+        return plan.scenario().system().isBlackBox()
+                ? json.with("notExercised", unexercisedKinds())
+                : json;
     }
 
     private static JsonObject json(BaselineFailure baseline) {
@@ -362,6 +381,9 @@ public record SearchReport(
                         + (wereFailuresRerun()
                                 ? "; the first failure of each kind was rerun in a fresh JVM"
                                 : ""));
+        if (!unexercisedKinds().isEmpty()) {
+            lines.add("not exercised  " + String.join(", ", unexercisedKinds()));
+        }
         summary.assertions().sentence().ifPresent(it -> lines.add("assertions     " + it));
         guided.ifPresent(it -> lines.add("coverage       " + it.sentence(summary.runs())));
         lines.add("failure rate   " + probability());
@@ -414,10 +436,10 @@ public record SearchReport(
                                         seen.getValue().seed(),
                                         brokenOff(
                                                 seen.getValue().sentence(),
-                                                seen.getKey()
-                                                        .equals(
-                                                                Occurrence.UNCAUGHT_EXCEPTION
-                                                                        .label()))));
+                                                Arrays.stream(Occurrence.values())
+                                                        .anyMatch(it ->
+                                                                it.label()
+                                                                        .equals(seen.getKey())))));
             }
         }
         return String.join("\n", lines) + "\n";
