@@ -60,6 +60,11 @@ public final class NameCalls {
         }
         int host = platform().sockets().lookup(name);
         if (host == Sockets.UNKNOWN) {
+            var sockets = platform().sockets();
+            ProgramThreads.outside(() -> {
+                sockets.unresolved(name);
+                return null;
+            });
             throw new UnknownHostException(name + ": Name or service not known");
         }
         return host;

@@ -19,6 +19,7 @@ import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.report.verdict.Note;
+import io.faultline.report.verdict.Occurrence;
 import io.faultline.report.verdict.Severity;
 
 import java.io.IOException;
@@ -47,7 +48,12 @@ public record TextSummary(boolean colour) {
     private static final int MAX_OPERATIONS = 3;
 
     private static final int MAX_NAME = 60;
+    private static final int MIN_CHECKS = 5;
     private static final int MAX_FOUND = 3;
+
+    /// A run of programs has at most this many kinds of finding, and none may be left out.
+    private static final int MAX_FOUND_IN_PROGRAMS = 5;
+
     private static final int MAX_IMPACT = 12;
 
     /// The lines about requests and transactions, which like stack traces are beyond [#MAX_LINES].
@@ -91,7 +97,10 @@ public record TextSummary(boolean colour) {
         calls(result, below);
         int afterTable = below.size();
         facts(result, below);
-        judgements(result.verdict().byUrgency(), room - below.size() + witness.size(), lines);
+        judgements(
+                result.verdict().byUrgency(),
+                Math.max(MIN_CHECKS, room - below.size() + witness.size()),
+                lines);
         if (lines.size() + below.size() - witness.size() > most) {
             below.subList(table, afterTable).clear(); // the impact takes the place of the latencies
         }
@@ -120,6 +129,7 @@ public record TextSummary(boolean colour) {
                                 .map(it -> it.inShort() + others(grave.size() - 1)))
                 .or(() -> harmToData(result))
                 .or(() -> uncaught(failures))
+                .or(() -> unplannedExit(result))
                 .map(it -> ": " + Quantity.inMilliseconds(it))
                 .orElse("");
     }
@@ -157,6 +167,13 @@ public record TextSummary(boolean colour) {
                         .mapToInt(ThreadFailure::count)
                         .sum();
         return Optional.of(Quantity.count(count, "uncaught exception")).filter(_ -> count > 0);
+    }
+
+    private static Optional<String> unplannedExit(Result result) {
+        return result.found().stream()
+                .filter(found -> found.name().equals(Occurrence.UNPLANNED_EXIT.label()))
+                .findFirst()
+                .map(found -> "unplanned exit at " + found.from());
     }
 
     private static String others(int count) {
@@ -279,7 +296,8 @@ public record TextSummary(boolean colour) {
             return;
         }
         lines.add("");
-        boolean all = found.size() <= MAX_FOUND;
+        boolean all =
+                found.size() <= (result.programs().isPresent() ? MAX_FOUND_IN_PROGRAMS : MAX_FOUND);
         for (var one : found.subList(0, all ? found.size() : MAX_FOUND - 1)) {
             lines.add("  found  " + Quantity.inMilliseconds(one.sentence()));
             var asks = one.asks().map(line -> "to fail on it: " + line + "   ").orElse("");

@@ -94,4 +94,9 @@ public record Expectations(
                         order.stream().map(expected -> expected.judge(trace)))
                 .toList();
     }
+
+    /// Whether it forbids, requires or tolerates an occurrence.
+    public boolean names(String label) {
+        return never.contains(label) || sometimes.contains(label) || tolerates.contains(label);
+    }
 }

@@ -130,6 +130,11 @@ public record Judge(Scenario scenario) {
 
     /// The backing services, and the hosts to which declared clients connect.
     public static Servers servers(Scenario scenario) {
+        return new Servers(serverNames(scenario), scenario.clients().isPresent());
+    }
+
+    /// The names of the [#servers].
+    public static Set<String> serverNames(Scenario scenario) {
         var named = new HashSet<String>();
         var system = scenario.system();
         system.hosts().stream().filter(it -> system.service(it).isPresent()).forEach(named::add);
@@ -137,7 +142,7 @@ public record Judge(Scenario scenario) {
                 .flatMap(clients -> clients.clients().values().stream())
                 .flatMap(client -> client.hosts().stream())
                 .forEach(host -> named.add(host.name()));
-        return new Servers(named, scenario.clients().isPresent());
+        return named;
     }
 
     /// Measures a run by every metric, and by those parts of metrics that the scenario names.

@@ -169,7 +169,8 @@ public record Run(Result result, SimulationOutput remains) {
     /// Judges what a simulation has left behind, which is read once for all that is said of it, as
     /// far as that needs most of it.
     static Run judged(Scenario planned, Options options, SimulationOutput remains) {
-        var scenario = planned.asRun(remains.trace());
+        var warmedUp = planned.asRun(remains.trace());
+        var scenario = warmedUp.verifiedUntil(remains.outcome().clock());
         var judge = new Judge(scenario);
         var trace = remains.trace();
         var outcome = remains.outcome();
@@ -194,6 +195,7 @@ public record Run(Result result, SimulationOutput remains) {
         var finished =
                 new FinishedRun(
                         scenario,
+                        scenario.phases().verify().minus(warmedUp.phases().verify()),
                         options.alteration().without(),
                         remains,
                         history,

@@ -137,12 +137,24 @@ public record Scenario(
                 .orElse(this);
     }
 
-    /// The time by which every run has ended, however late its clients become ready.
+    /// The time by which every run has ended, however long its clients wait.
     public SimTime latestEnd() {
         return clients.map(it -> withWarmup(it.longestWarmup(phases.warmup())))
                 .orElse(this)
                 .phases
-                .end();
+                .end()
+                .plus(clients.map(it -> it.longestSettling(true)).orElse(Duration.ZERO));
+    }
+
+    /// The same scenario with the verify phase of a run that has waited for missing writes.
+    Scenario verifiedUntil(SimTime end) {
+        return clients.isPresent() && end.isAfter(phases.end())
+                ? RecordCopier.in(
+                        this,
+                        "phases",
+                        RecordCopier.in(
+                                phases, "verify", phases.verify().plus(end.since(phases.end()))))
+                : this;
     }
 
     private Scenario withWarmup(Duration warmup) {

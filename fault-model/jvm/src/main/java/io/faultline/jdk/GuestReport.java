@@ -47,6 +47,10 @@ public sealed interface GuestReport {
     /// A substitute has refused a request that it does not support.
     record RequestUnsupported(String message) implements GuestReport {}
 
+    /// The service acknowledges writes before it stores them: it has answered with status 202, or
+    /// has not listed the first write at once.
+    record WriteDeferred() implements OfAttempt {}
+
     /// @param call the number that the client gave the call
     record AttemptSent(String call, String server) implements OfAttempt {}
 

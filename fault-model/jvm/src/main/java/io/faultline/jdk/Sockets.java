@@ -22,6 +22,9 @@ public interface Sockets {
     /// The address of a name, or [#UNKNOWN].
     int lookup(String name);
 
+    /// Reports that a program has asked for the address of a name that no host has.
+    void unresolved(String name);
+
     /// The name of an address; null if it has none.
     String name(int address);
 

@@ -7,9 +7,11 @@ import java.util.List;
 ///
 /// @param attempts in the order in which they were sent
 /// @param transactions in the order in which they ended
-public record RecordedRequests(List<RequestAttempt> attempts, List<SqlTransaction> transactions) {
+/// @param defersWrites whether a service was seen to acknowledge a write before it stored it
+public record RecordedRequests(
+        List<RequestAttempt> attempts, List<SqlTransaction> transactions, boolean defersWrites) {
 
-    public static final RecordedRequests NONE = new RecordedRequests(List.of(), List.of());
+    public static final RecordedRequests NONE = new RecordedRequests(List.of(), List.of(), false);
 
     public RecordedRequests {
         attempts = List.copyOf(attempts);

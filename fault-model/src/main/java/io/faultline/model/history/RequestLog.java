@@ -29,6 +29,7 @@ public final class RequestLog {
 
     private final List<SqlTransaction> transactions = new ArrayList<>();
     private int statements;
+    private boolean defersWrites;
     private boolean recordsTransactions;
 
     private RequestLog() {}
@@ -41,6 +42,7 @@ public final class RequestLog {
     public void add(String client, GuestReport.OfAttempt report) {
         var now = new SimTime(Kronos.currentTime());
         switch (report) {
+            case GuestReport.WriteDeferred _ -> defersWrites = true;
             case AttemptSent(var call, var server) -> {
                 pending.put(List.of(client, call), attempts.size());
                 attempts.add(new RequestAttempt(client, call, server, now, Optional.empty()));
@@ -73,6 +75,6 @@ public final class RequestLog {
     }
 
     public RecordedRequests requests() {
-        return new RecordedRequests(attempts, transactions);
+        return new RecordedRequests(attempts, transactions, defersWrites);
     }
 }

@@ -19,6 +19,12 @@ public sealed interface ProgramObserved extends OfPart {
     @Sentence(about = TRUTH, value = "exits with code {code}")
     record ProgramExited(int code) implements ProgramObserved {}
 
+    @Definition(
+            "a process of a native program, which runs `executable`, is ended by a `signal` that"
+                    + " reports an error, such as SIGSEGV or SIGABRT")
+    @Sentence(about = TRUTH, value = "has a process of {executable} that crashes with {signal}")
+    record FatalSignal(String executable, String signal) implements ProgramObserved {}
+
     @Definition("a program prints `line`; `error` is true if it went to standard error")
     record Printed(String line, boolean error) implements ProgramObserved, TextLine {
 

@@ -1,5 +1,8 @@
 package io.faultline.model.runtime;
 
+import io.faultline.kernel.Annotation;
+import io.faultline.kernel.Simulation;
+import io.faultline.kernel.Trace;
 import io.faultline.kernel.entity.Entity;
 import io.faultline.kernel.entity.Kronos;
 import io.faultline.kernel.entity.NonEvent;
@@ -9,6 +12,7 @@ import io.faultline.model.World;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.history.RequestLog;
 import io.faultline.model.network.Message;
+import io.faultline.model.observation.ProgramObserved;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 import io.faultline.model.runtime.disk.FileSystemModel;
@@ -37,6 +41,9 @@ abstract class HostedProcess extends Guest {
     private final Lifetime lifetime;
     private ProgramDisk disk;
     private int starts;
+
+    /// The trace entry of the latest start.
+    private Trace.Entry started;
 
     /// Whether it was asked to terminate and has not been restarted yet.
     private boolean isTerminated;
@@ -94,6 +101,22 @@ abstract class HostedProcess extends Guest {
         return printed;
     }
 
+    private static Trace.Entry observe(ProgramObserved what) {
+        var trace = Simulation.current("a program").trace();
+        int index = trace.size();
+        Kronos.observe(what);
+        return trace.get(index);
+    }
+
+    private static void annotate(Trace.Entry entry, Object value) {
+        new Annotation<>(entry, value).addTo(Simulation.current("a program").trace());
+    }
+
+    /// Attaches a value to the latest start, in place of any earlier one.
+    void annotateStart(Object value) {
+        annotate(started, value);
+    }
+
     RequestLog requests() {
         return RequestLog.of(world);
     }
@@ -137,7 +160,7 @@ abstract class HostedProcess extends Guest {
         if (disk == null && lifetime.folder.isPresent()) {
             disk = new ProgramDisk(this, lifetime.folder.orElseThrow(), disks);
         }
-        Kronos.observe(new ProgramStarted(++starts));
+        started = observe(new ProgramStarted(++starts));
         launch(starts, nextStep());
     }
 
@@ -189,7 +212,10 @@ abstract class HostedProcess extends Guest {
             completeStep();
             return;
         }
-        Kronos.observe(new ProgramExited(code));
+        var exit = observe(new ProgramExited(code));
+        if (isTerminated || host().isLeaving()) {
+            annotate(exit, new RequestedExit());
+        }
         if (host().isLeaving()) {
             host().stopOnceDone(host().incarnation());
         } else if (isTerminated) {

@@ -9,12 +9,16 @@ import io.faultline.kernel.random.RandomStream;
 import io.faultline.model.Guest;
 import io.faultline.model.Turn;
 import io.faultline.model.cluster.Node;
+import io.faultline.model.observation.ProgramObserved.AntithesisOutput;
 import io.faultline.model.observation.ProgramObserved.SystemCallReturned;
 import io.faultline.model.observation.ProgramObserved.UnsupportedFeature;
+import io.faultline.supervisor.ProcessObserver;
 import io.faultline.supervisor.SimulatedHost;
 import io.faultline.supervisor.TracedCall;
 
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.Consumer;
 
 /// Provides one native Linux process with the clock, randomness, sockets and disk of its simulated
 /// node. The steps of its threads are simulation events, so they stall while the node is paused.
@@ -112,6 +116,16 @@ final class NativePlatform implements SimulatedHost {
     @Override
     public void print(byte[] text, boolean isError) {
         process.printed().add(text, isError);
+    }
+
+    @Override
+    public Consumer<byte[]> openSdkOutput() {
+        return new LineBuffer(line -> Kronos.observe(new AntithesisOutput(line)))::add;
+    }
+
+    @Override
+    public ProcessObserver executed(Path file) {
+        return process.executed(file);
     }
 
     @Override

@@ -5,9 +5,12 @@ import io.faultline.kernel.entity.Entity;
 import io.faultline.kernel.entity.NonEvent;
 import io.faultline.model.World;
 import io.faultline.model.cluster.Upgradable;
+import io.faultline.model.runtime.crash.CrashObserver;
+import io.faultline.model.runtime.crash.Executables;
 import io.faultline.model.runtime.disk.FileTree;
 import io.faultline.model.runtime.disk.HostDisks;
 import io.faultline.model.runtime.net.ResolverFiles;
+import io.faultline.supervisor.ProcessObserver;
 import io.faultline.supervisor.Supervisor;
 import io.faultline.supervisor.file.HostFiles;
 
@@ -40,6 +43,7 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
     private Supervisor supervisor;
     private Optional<SocketFilter> filter = Optional.empty();
     private boolean tracesCalls;
+    private Executables executables = Executables.NONE;
 
     SupervisedProcess(String name, World world, NativeSpec spec) {
         super(
@@ -91,6 +95,15 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
 
     Sockets sockets() {
         return filter.isPresent() ? filter.get() : network();
+    }
+
+    ProcessObserver executed(Path file) {
+        return new CrashObserver(
+                file,
+                used -> {
+                    executables = executables.and(used);
+                    annotateStart(executables);
+                });
     }
 
     void idle() {

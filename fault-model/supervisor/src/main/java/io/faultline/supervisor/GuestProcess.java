@@ -41,6 +41,7 @@ final class GuestProcess {
 
     AddressSpace memory = new AddressSpace();
     String executable = "";
+    ProcessObserver observer;
     String directory = "/";
     int group;
     int session;
@@ -82,6 +83,7 @@ final class GuestProcess {
         mapped.putAll(parent.mapped);
         memory = sharesMemory ? parent.memory : parent.memory.copy();
         executable = parent.executable;
+        observer = parent.observer.forked();
         directory = parent.directory;
         group = parent.group;
         session = parent.session;

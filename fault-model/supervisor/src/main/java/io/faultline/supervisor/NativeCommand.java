@@ -22,6 +22,12 @@ public record NativeCommand(
         List<Path> installations,
         String directory,
         Duration spinLimit) {
+    /// The directory in which the fallback SDK of Antithesis expects its output file.
+    public static final String SDK_DIRECTORY = "/dev";
+
+    /// The file whose contents go to [SimulatedHost#openSdkOutput].
+    public static final String SDK_OUTPUT = SDK_DIRECTORY + "/sdk.jsonl";
+
     private static final Duration SPIN_LIMIT = Duration.ofSeconds(20);
 
     public NativeCommand {

@@ -36,6 +36,9 @@ record NetworkCalls(Kernel kernel) {
                     case SocketAddresses.AF_INET, SocketAddresses.AF_INET6 -> {
                         ErrnoException.failIf(
                                 type != SOCK_STREAM && type != SOCK_DGRAM, Errno.EPERM);
+                        if (type == SOCK_STREAM) {
+                            call.process.observer.openedSocket();
+                        }
                         yield new InetSocket(
                                 type == SOCK_STREAM ? sockets.tcp() : sockets.udp(),
                                 call.intArg(0) == SocketAddresses.AF_INET6,

@@ -2,6 +2,7 @@ package io.faultline.supervisor;
 
 import io.faultline.jdk.Disk;
 import io.faultline.jdk.Errno;
+import io.faultline.supervisor.file.Device;
 import io.faultline.supervisor.file.Directory;
 import io.faultline.supervisor.file.MountTable;
 import io.faultline.supervisor.file.MountTable.Location;
@@ -57,6 +58,9 @@ record OpenFileCalls(Kernel kernel) {
     }
 
     long ftruncate(InterceptedCall call) {
+        if (Device.isLog(call.description(0))) {
+            return 0;
+        }
         var file = call.description(0, OpenFile.class, Errno.EINVAL);
         if (stalls(kernel, call, file)) {
             return InterceptedCall.BLOCKED;
@@ -75,6 +79,9 @@ record OpenFileCalls(Kernel kernel) {
     }
 
     long sync(InterceptedCall call, Disk.SyncMode mode) {
+        if (Device.isLog(call.description(0))) {
+            return 0;
+        }
         var file = call.description(0, OpenFile.class, Errno.EINVAL);
         return file.mount() == MountTable.Mount.DISK
                 ? awaitSync(call, done -> file.sync(mode, 0, Disk.ALL, done))

@@ -7,6 +7,7 @@ import io.faultline.supervisor.ptrace.ErrnoException;
 import io.faultline.supervisor.ptrace.GuestLauncher;
 import io.faultline.supervisor.ptrace.Tracee;
 
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.OptionalInt;
@@ -131,6 +132,7 @@ final class ProcessTable {
     private void loaded(GuestThread thread, ExecutableFile file) {
         var process = thread.process;
         process.executable = file.location().name();
+        process.observer = kernel.host().executed(Path.of(file.location().real()));
         process.deleteTimers();
         process.memory = new AddressSpace();
         process.mapped.clear();
@@ -177,6 +179,11 @@ final class ProcessTable {
     /// @param status as from `waitpid`
     void end(GuestProcess process, int status) {
         kill(process, status);
+        if ((status & SIGNAL_BITS) == 0) {
+            process.observer.exited(status >> Byte.SIZE);
+        } else {
+            process.observer.killed(status & SIGNAL_BITS);
+        }
         closeFiles(process);
         releaseVforkParent(process);
         for (var child : children(process)) {

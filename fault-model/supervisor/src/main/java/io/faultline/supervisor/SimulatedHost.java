@@ -3,6 +3,9 @@ package io.faultline.supervisor;
 import io.faultline.jdk.Disk;
 import io.faultline.jdk.Sockets;
 
+import java.nio.file.Path;
+import java.util.function.Consumer;
+
 /// The services that the simulation provides to a [Supervisor] of native processes: virtual clocks,
 /// seeded randomness, event scheduling, the network and the disk. No method may block.
 public interface SimulatedHost {
@@ -34,6 +37,16 @@ public interface SimulatedHost {
     Disk disk();
 
     void print(byte[] text, boolean isError);
+
+    /// Reports text that a program has written to the output file of the Antithesis SDK.
+    ///
+    /// @return receives the text of one open file
+    Consumer<byte[]> openSdkOutput();
+
+    /// Reports that a process has loaded an executable.
+    ///
+    /// @param file its real path
+    ProcessObserver executed(Path file);
 
     /// Whether [#returned] is wanted.
     boolean tracesCalls();

@@ -87,6 +87,8 @@ final class SystemFiles {
     Optional<OpenFileDescription> open(GuestProcess process, String name, int flags) {
         return switch (name) {
             case "/dev/null" -> Optional.of(Device.reading(flags, _ -> new byte[0]));
+            case NativeCommand.SDK_OUTPUT ->
+                    Optional.of(Device.log(flags, kernel.host().openSdkOutput()));
             case "/dev/zero" -> Optional.of(Device.reading(flags, byte[]::new));
             case "/dev/random", "/dev/urandom" ->
                     Optional.of(Device.reading(flags, kernel::randomBytes));

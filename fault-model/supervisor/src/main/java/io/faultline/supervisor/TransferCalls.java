@@ -12,6 +12,7 @@ import io.faultline.supervisor.file.SeekableFile;
 import io.faultline.supervisor.file.UnixSocket;
 import io.faultline.supervisor.ptrace.ErrnoException;
 
+import java.util.Arrays;
 import java.util.function.ToIntFunction;
 import java.util.zip.CRC32;
 
@@ -21,6 +22,8 @@ import java.util.zip.CRC32;
 record TransferCalls(Kernel kernel) {
     static final int MSG_NOSIGNAL = 0x4000;
 
+    private static final int STANDARD_OUTPUT = 1;
+    private static final int STANDARD_ERROR = 2;
     private static final int MSG_PEEK = 0x2;
     private static final int MSG_DONTWAIT = 0x40;
     private static final int MSG_WAITALL = 0x100;
@@ -144,12 +147,12 @@ record TransferCalls(Kernel kernel) {
         var sink = call.description(0);
         ErrnoException.failIf(!sink.isWritable(), Errno.EBADF);
         if (sink instanceof OpenFile file) {
-            return writeFile(call, file, buffers, file::write);
+            return writeFile(call, file, buffers, data -> observed(call, data, file.write(data)));
         }
         try {
             do {
-                call.progress +=
-                        sink.write(traced(call, buffers.gather(call.progress, STREAM_CHUNK)));
+                var data = traced(call, buffers.gather(call.progress, STREAM_CHUNK));
+                call.progress += observed(call, data, sink.write(data));
             } while (call.progress < buffers.length());
             return call.progress;
         } catch (ErrnoException e) {
@@ -165,6 +168,17 @@ record TransferCalls(Kernel kernel) {
             }
             return failOrBlock(call, sink, OpenFileDescription.OUT, flags, e.errno());
         }
+    }
+
+    /// Shows the process's observer what was written to standard output or standard error.
+    private static int observed(InterceptedCall call, byte[] data, int written) {
+        int descriptor = call.intArg(0);
+        if (written > 0 && (descriptor == STANDARD_OUTPUT || descriptor == STANDARD_ERROR)) {
+            call.process.observer.wrote(
+                    written == data.length ? data : Arrays.copyOf(data, written),
+                    descriptor == STANDARD_ERROR);
+        }
+        return written;
     }
 
     long writeAt(InterceptedCall call, GuestBuffers buffers) {

@@ -41,6 +41,11 @@ public enum LogLevel {
         return named(head).or(() -> field(head)).or(() -> abbreviated(head));
     }
 
+    /// Whether a line names the level of an error.
+    public static boolean isError(String line) {
+        return namedIn(line).equals(Optional.of(ERROR));
+    }
+
     private static String head(String line) {
         return Excerpts.line(line.substring(0, Math.min(line.length(), HEAD)));
     }

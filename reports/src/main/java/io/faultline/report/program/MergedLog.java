@@ -18,6 +18,7 @@ import io.faultline.model.observation.ProgramObserved;
 import io.faultline.model.observation.ProgramObserved.AgentStarted;
 import io.faultline.model.observation.ProgramObserved.AntithesisOutput;
 import io.faultline.model.observation.ProgramObserved.AssertionFailed;
+import io.faultline.model.observation.ProgramObserved.FatalSignal;
 import io.faultline.model.observation.ProgramObserved.NativeCodeUsed;
 import io.faultline.model.observation.ProgramObserved.PortClosed;
 import io.faultline.model.observation.ProgramObserved.PortOpened;
@@ -36,6 +37,7 @@ import io.faultline.model.observation.ProgramObserved.UnsupportedFeature;
 import io.faultline.model.observation.SocketObserved.AddressChanged;
 import io.faultline.model.observation.SocketObserved.ConnectionDisrupted;
 import io.faultline.model.observation.SocketObserved.ConnectionFailed;
+import io.faultline.model.runtime.RequestedExit;
 import io.faultline.report.course.InjectionId;
 import io.faultline.report.program.HostLine.Origin;
 import io.faultline.report.program.LogClassifier.Part;
@@ -49,6 +51,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /// Streams the merged log of a run: the output of all programs, interleaved in time order with
@@ -137,8 +140,11 @@ public final class MergedLog {
         private final Map<InjectionId, InjectedFault> faults =
                 new HashMap<>(); // looked up, never iterated
 
+        private final Set<Integer> requestedExits;
+
         ReportLines(ProgramRun run) {
             this.run = run;
+            requestedExits = RequestedExit.in(run.trace());
         }
 
         LogLine line(Trace.Entry entry) {
@@ -154,6 +160,8 @@ public final class MergedLog {
                     var fault = faults.get(InjectionId.of(it));
                     yield event(entry, INFO, fault.name() + " ends: " + fault.summary());
                 }
+                case ProgramExited(int code) when requestedExits.contains(entry.index()) ->
+                        event(entry, INFO, "exited with code " + code);
                 case ProgramObserved it -> program(entry, it);
                 case ConnectionFailed it -> event(entry, WARN, describe(it));
                 case ConnectionDisrupted it -> event(entry, INFO, describe(it));
@@ -201,6 +209,8 @@ public final class MergedLog {
                     event(entry, INFO, start == 1 ? "started" : RESTARTED);
             case ProgramExited(int code) ->
                     event(entry, code == 0 ? INFO : ERROR, "exited with code " + code);
+            case FatalSignal(var executable, var signal) ->
+                    event(entry, ERROR, executable + " crashed with " + signal);
             case PortOpened(int port) -> event(entry, INFO, "listening on port " + port);
             case PortClosed(int port) -> event(entry, INFO, "closed port " + port);
             case ThreadStuck(var thread, var why) ->

@@ -30,6 +30,16 @@ public enum AssertionType {
                 .findFirst();
     }
 
+    /// The type that the fields `assert_type` and `must_hit` describe.
+    static Optional<AssertionType> of(String type, boolean mustHit) {
+        return switch (type) {
+            case "always" -> Optional.of(mustHit ? ALWAYS : ALWAYS_OR_UNREACHABLE);
+            case "sometimes" -> Optional.of(SOMETIMES);
+            case "reachability" -> Optional.of(mustHit ? REACHABLE : UNREACHABLE);
+            default -> Optional.empty();
+        };
+    }
+
     /// Whether a run that never reaches the assertion is inconclusive.
     boolean mustBeReached() {
         return this != ALWAYS_OR_UNREACHABLE && this != UNREACHABLE;

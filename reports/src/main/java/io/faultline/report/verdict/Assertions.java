@@ -1,5 +1,6 @@
 package io.faultline.report.verdict;
 
+import io.faultline.kernel.TextLine;
 import io.faultline.kernel.Trace;
 import io.faultline.model.observation.ProgramObserved.AntithesisOutput;
 import io.faultline.model.observation.ProgramObserved.Printed;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.StreamSupport;
 
 /// Checks a run against the Antithesis SDK assertions in its programs, using the SDK's output in
 /// the trace. A failed assertion is a violation; one that must be reached but was not is
@@ -72,6 +74,7 @@ public record Assertions(List<Assertion> known, List<Unnamed> unnamed) {
                                         + " constant"));
             }
         }
+        malformed(trace).ifPresent(judgements::add);
         if (holding > 0) {
             judgements.add(
                     new Judgement(
@@ -112,10 +115,9 @@ public record Assertions(List<Assertion> known, List<Unnamed> unnamed) {
         var records = new LinkedHashMap<Assertion, Record>();
         known.forEach(assertion -> records.put(assertion, new Record()));
         for (var entry : trace.only(AntithesisOutput.class, Printed.class)) {
-            var line =
-                    entry.what() instanceof AntithesisOutput output
-                            ? output.line()
-                            : ((Printed) entry.what()).line();
+            var line = ((TextLine) entry.what()).line();
+            Assertion.namedIn(line)
+                    .ifPresent(declared -> records.computeIfAbsent(declared, _ -> new Record()));
             Assertion.in(line)
                     .ifPresent(reached ->
                             records.computeIfAbsent(reached.assertion(), _ -> new Record())
@@ -155,5 +157,27 @@ public record Assertions(List<Assertion> known, List<Unnamed> unnamed) {
                                                 + " test it"
                                         : "the condition was false every time"))
                 : Optional.empty();
+    }
+
+    /// A line that cannot be read may have reported a failure.
+    private static Optional<Judgement> malformed(Trace trace) {
+        return StreamSupport.stream(
+                        trace.only(AntithesisOutput.class, Printed.class).spliterator(), false)
+                .filter(entry -> {
+                    var line = ((TextLine) entry.what()).line();
+                    return (entry.what() instanceof AntithesisOutput || Assertion.isOne(line))
+                            && Assertion.isMalformed(line);
+                })
+                .findFirst()
+                .map(entry ->
+                        new Judgement(
+                                CheckKind.ASSERTIONS_UNDERSTOOD.id(),
+                                Concern.COMPLETION,
+                                Answer.INCONCLUSIVE,
+                                ("%s reported an assertion at %s that cannot be read; it must be"
+                                     + " one line of JSON with assert_type, must_hit, hit,"
+                                     + " condition and message")
+                                        .formatted(entry.actor(), entry.time()),
+                                OptionalInt.of(entry.index())));
     }
 }

@@ -47,6 +47,7 @@ public enum CheckKind {
     CLIENTS_READY("clients are ready"),
     CLIENT_WRITES("clients changed the state"),
     RESPONSES_UNDERSTOOD("clients understood the responses"),
+    ASSERTIONS_UNDERSTOOD("assertions were understood"),
     FINAL_READ("clients read the final state"),
     CLIENT_PROGRESS("clients make progress"),
     READ_PROGRESS("reads make progress"),

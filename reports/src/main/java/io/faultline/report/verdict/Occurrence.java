@@ -54,7 +54,14 @@ public enum Occurrence {
     @Definition(
             "threads of a program deadlocked on each other's locks; a violation unless the scenario"
                     + " names it")
-    THREAD_DEADLOCK(ProgramObserved.ThreadDeadlock.class, _ -> true);
+    THREAD_DEADLOCK(ProgramObserved.ThreadDeadlock.class, _ -> true),
+    @Definition(
+            "a program exited with an error, a server exited at all, or a process crashed with a"
+                    + " signal, although no fault had asked it to stop")
+    UNPLANNED_EXIT,
+    @Definition(
+            "a program tried a name that no host has, or an address at which nothing ever listened")
+    UNREACHED_ADDRESS;
 
     private final Class<?> kind;
     private final Predicate<Object> is;
@@ -62,6 +69,15 @@ public enum Occurrence {
     <O> Occurrence(Class<O> kind, Predicate<O> is) {
         this.kind = kind;
         this.is = observed -> is.test(kind.cast(observed));
+    }
+
+    /// An occurrence in programs that the trace alone does not show.
+    Occurrence() {
+        this(
+                ProgramObserved.class,
+                _ -> {
+                    throw new IllegalStateException("this occurrence depends on the scenario");
+                });
     }
 
     /// The name in files, such as `recovery-completed`.
@@ -87,7 +103,12 @@ public enum Occurrence {
         };
     }
 
-    /// Whether it happens to the threads of programs.
+    /// The kind of observation that shows it.
+    public Class<?> kind() {
+        return kind;
+    }
+
+    /// Whether it happens to programs.
     public boolean isOfPrograms() {
         return ProgramObserved.class.isAssignableFrom(kind);
     }
@@ -108,7 +129,11 @@ public enum Occurrence {
 
     /// Judges a run that proves nothing unless it comes to pass.
     public Judgement sometimes(Trace trace) {
-        var first = first(trace);
+        return sometimes(first(trace));
+    }
+
+    /// The same, given its first occurrence.
+    public Judgement sometimes(Optional<Trace.Entry> first) {
         return new Judgement(
                 CheckKind.SOMETIMES.of(label()),
                 Concern.COVERAGE,

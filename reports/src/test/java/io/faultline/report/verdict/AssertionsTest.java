@@ -90,11 +90,26 @@ class AssertionsTest {
         assertThat(
                         judge(
                                 List.of(),
-                                "{\"antithesis_assert\":",
                                 "{\"antithesis_sdk\":{\"language\":{\"name\":\"Java\"}}}",
-                                LINE.formatted("Always", false)
-                                        .replace("hit\":true", "hit\":false"),
                                 "a line"))
                 .isEmpty();
+    }
+
+    @Test
+    void aDeclaredAssertionMustBeReached() {
+        assertThat(
+                        judge(
+                                List.of(),
+                                LINE.formatted("Always", false)
+                                        .replace("\"hit\":true", "\"hit\":false")))
+                .singleElement()
+                .returns(Answer.INCONCLUSIVE, Judgement::answer);
+    }
+
+    @Test
+    void aTruncatedAssertionIsInconclusive() {
+        assertThat(judge(List.of(), "{\"antithesis_assert\":"))
+                .singleElement()
+                .returns(CheckKind.ASSERTIONS_UNDERSTOOD.id(), Judgement::check);
     }
 }

@@ -4,6 +4,7 @@ import com.jayway.jsonpath.Configuration;
 
 import io.faultline.driver.RedirectPolicy.Step;
 import io.faultline.driver.RequestException.Cause;
+import io.faultline.jdk.GuestReport;
 
 import java.net.ConnectException;
 import java.net.CookieManager;
@@ -38,6 +39,7 @@ import javax.net.ssl.SSLParameters;
 final class HttpTransport implements Transport {
 
     private static final int MOST_REDIRECTS = 5;
+    private static final int ACCEPTED = 202;
     private static final int UNAUTHORIZED = 401;
     private static final int NOT_FOUND = 404;
     private static final int REQUEST_TIMEOUT = 408;
@@ -52,6 +54,7 @@ final class HttpTransport implements Transport {
     private final RedirectPolicy redirects;
     private final boolean usesTls;
     private final Base64Fields base64;
+    private final BodyCheck bodies = new BodyCheck();
 
     HttpTransport(DriverArguments settings, SessionSetup setup) throws GeneralSecurityException {
         this.settings = settings;
@@ -114,8 +117,15 @@ final class HttpTransport implements Transport {
 
     private Answer answer(Reply reply, DriverArguments request) throws RequestException {
         var documents = read(reply, request);
+        var body = reply.response.body().strip();
+        if (reply.response.statusCode() == ACCEPTED && request.text("operation").equals("write")) {
+            new GuestReport.WriteDeferred().send();
+        }
         return new Answer(
-                reply.what + " got status " + reply.response.statusCode(),
+                reply.what
+                        + " got status "
+                        + reply.response.statusCode()
+                        + (body.isEmpty() ? "" : " " + RequestException.quote(body)),
                 request.optional("save.id").filter(SavedValues.LOCATION::equals).isPresent()
                         ? location(reply)
                         : documents);
@@ -232,6 +242,9 @@ final class HttpTransport implements Transport {
                 response.body().startsWith(BYTE_ORDER_MARK)
                         ? response.body().substring(1)
                         : response.body();
+        if (reply.step != Step.ACCEPT) {
+            bodies.require(what + " got status " + status, body, request);
+        }
         if (List.of("list", "copy").contains(request.text("operation"))
                 && request.optional("pageParameter").isEmpty()
                 && (Pagination.linksToNext(response.headers().allValues("Link"))

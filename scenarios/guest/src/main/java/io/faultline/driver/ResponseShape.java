@@ -76,7 +76,8 @@ final class ResponseShape {
                 : Map.of();
     }
 
-    private static Optional<Object> parse(String json) {
+    /// Empty for a document that is not JSON.
+    static Optional<Object> parse(String json) {
         try {
             return Optional.ofNullable(JsonPath.parse(json).json());
         } catch (JsonPathException _) {

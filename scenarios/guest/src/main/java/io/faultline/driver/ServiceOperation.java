@@ -123,7 +123,13 @@ record ServiceOperation(Transport transport, DriverArguments request, ResponseSh
         return own;
     }
 
+    /// The failure of a read whose response has no id, and is unlike those of the warm-up.
     RequestException unreadable(List<String> response) {
+        if (ErrorBody.isErrorOfRead(response.getLast())) {
+            return new RequestException(
+                    "'%s' got an error in its body, %s"
+                            .formatted(name(), RequestException.quote(response.getLast())));
+        }
         return RequestException.unreadable(
                 "'%s' got %s, which has no id and is unlike the responses during the warm-up"
                         .formatted(name(), RequestException.quote(response.getLast())));

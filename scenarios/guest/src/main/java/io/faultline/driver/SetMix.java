@@ -4,6 +4,7 @@ import static io.faultline.driver.Placeholders.ID;
 import static io.faultline.driver.Placeholders.KEY;
 
 import io.faultline.driver.ClientSession.Decoder;
+import io.faultline.jdk.GuestReport;
 import io.faultline.model.script.Action;
 
 import java.util.ArrayList;
@@ -44,7 +45,14 @@ final class SetMix implements OperationMix {
         if (first.isEmpty()) {
             first = add(session);
         }
-        list.requireVisible(first.get(ID), first);
+        try {
+            list.requireVisible(first.get(ID), first);
+        } catch (RequestException e) {
+            if (e.reason() == RequestException.Cause.REJECTED) {
+                new GuestReport.WriteDeferred().send();
+            }
+            throw e;
+        }
         if (copy.isPresent()) {
             copy.get().requireVisible(first.get(ID), first);
         }
@@ -110,7 +118,9 @@ final class SetMix implements OperationMix {
                         .anyMatch(it ->
                                 repeatsId
                                         ? !lookup.shape().fits(it)
-                                        : lookup.shape().isUnexpectedMarkup(it))) {
+                                        : lookup.shape().isUnexpectedMarkup(it)
+                                                || ErrorBody.isErrorOfRead(it)
+                                                        && !lookup.shape().fits(it))) {
             throw lookup.unreadable(response);
         }
         return repeatsId ? found.contains(id) : !response.isEmpty();

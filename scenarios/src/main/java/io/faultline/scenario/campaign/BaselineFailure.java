@@ -2,12 +2,16 @@ package io.faultline.scenario.campaign;
 
 import io.faultline.kernel.Outcome;
 import io.faultline.model.RecordCopier;
+import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
+import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckId;
 import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
+import io.faultline.report.verdict.Note;
+import io.faultline.report.verdict.Verdict;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioException;
@@ -18,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// A failure of the fault-free control run that precedes a search over real programs. It shows that
@@ -46,15 +51,7 @@ public record BaselineFailure(Scenario scenario, String finding, boolean isViola
     /// @return empty if nothing is wrong
     public static Optional<BaselineFailure> failure(
             Scenario scenario, LocalEngine engine, Optional<Duration> timeout) {
-        var calm =
-                RecordCopier.in(
-                        scenario.withoutParams(),
-                        "faults",
-                        List.of(),
-                        "swarm",
-                        Optional.empty(),
-                        "thresholds",
-                        Map.of());
+        var calm = withoutFaults(scenario);
         return run(calm, engine, timeout)
                 .flatMap(run ->
                         violation(scenario, run)
@@ -66,16 +63,80 @@ public record BaselineFailure(Scenario scenario, String finding, boolean isViola
                                                                 calm, sentence(it), false))));
     }
 
+    private static Scenario withoutFaults(Scenario scenario) {
+        return RecordCopier.in(
+                scenario.withoutParams(),
+                "faults",
+                List.of(),
+                "swarm",
+                Optional.empty(),
+                "thresholds",
+                Map.of());
+    }
+
+    /// Adds a note to a single run if one of its safety violations also occurs without faults.
+    ///
+    /// @param runner runs the scenario without its faults, if that is necessary
+    public static Run compared(Scenario scenario, Run run, Function<Scenario, Run> runner) {
+        var violated = observedViolations(run).toList();
+        if (!appliesTo(scenario) || violated.isEmpty() || run.failure().isPresent()) {
+            return run;
+        }
+        var faults = run.result().trace().only(FaultInjected.class).iterator();
+        int firstFault = faults.hasNext() ? faults.next().index() : Integer.MAX_VALUE;
+        var text =
+                violated.stream()
+                        .filter(it -> it.witness().orElseThrow() < firstFault)
+                        .findFirst()
+                        .map(it -> it.name() + " was violated before the first fault")
+                        .or(() ->
+                                recurrence(
+                                        scenario, violated, runner.apply(withoutFaults(scenario))));
+        var verdict = run.result().verdict();
+        return text.map(it ->
+                        Stream.concat(
+                                        Stream.of(new Note("without faults", it)),
+                                        verdict.notes().stream())
+                                .toList())
+                .map(notes ->
+                        new Run(
+                                RecordCopier.in(
+                                        run.result(),
+                                        "verdict",
+                                        new Verdict(verdict.judgements(), notes)),
+                                run.remains()))
+                .orElse(run);
+    }
+
+    /// A list that looks truncated makes a check inconclusive, with a witness.
+    private static Optional<String> recurrence(
+            Scenario scenario, List<Judgement> violated, Run calm) {
+        var aboutFaults = aboutFaults(scenario, calm);
+        return calm.result().verdict().judgements().stream()
+                .filter(it ->
+                        it.answer() != Answer.HELD
+                                && it.witness().isPresent()
+                                && !aboutFaults.contains(it.check()))
+                .filter(it -> violated.stream().map(Judgement::check).anyMatch(it.check()::equals))
+                .findFirst()
+                .map(it ->
+                        "%s fails too: %s"
+                                .formatted(it.name(), Quantity.inMilliseconds(it.remark())));
+    }
+
     /// Finds an observed safety violation. Missing events are ignored because they may need a
     /// fault, as are all expected observations if the scenario lists explicit faults.
     private static Optional<Judgement> violation(Scenario scenario, Run run) {
-        var aboutFaults =
-                scenario.faults().isEmpty()
-                        ? List.<CheckId>of()
-                        : scenario.expect().judge(run.result().trace(), scenario.phases()).stream()
-                                .map(it -> CheckKind.OBSERVATION.of(it.expected()))
-                                .toList();
+        var aboutFaults = aboutFaults(scenario, run);
         return observedViolations(run).filter(it -> !aboutFaults.contains(it.check())).findFirst();
+    }
+
+    private static List<CheckId> aboutFaults(Scenario scenario, Run run) {
+        return scenario.faults().isEmpty()
+                ? List.of()
+                : scenario.expect().judge(run.result().trace(), scenario.phases()).stream()
+                        .map(it -> CheckKind.OBSERVATION.of(it.expected()))
+                        .toList();
     }
 
     private static Stream<Judgement> observedViolations(Run run) {

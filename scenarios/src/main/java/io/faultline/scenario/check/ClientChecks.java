@@ -9,6 +9,7 @@ import io.faultline.scenario.format.Bindings;
 import io.faultline.scenario.format.Problems;
 
 import java.time.Duration;
+import java.util.List;
 
 /// Validates the `clients` section of a scenario: client names and target hosts must fit the
 /// programs, JSONPath selectors must parse, and the verify phase must be long enough for the final
@@ -74,16 +75,24 @@ final class ClientChecks extends ScenarioValidator {
 
     private void checkSelectors() {
         for (var request : bindings.all(RequestTemplate.class)) {
-            var key = request.value().ids().isPresent() ? "ids" : "values";
-            bindings.at(request.path() + "." + key, String.class)
-                    .ifPresent(path ->
-                            DriverClassPath.mistakeIn(path.value())
-                                    .ifPresent(mistake ->
-                                            problems.add(
-                                                    path.place(),
-                                                    "%s must be a JSONPath, such as \"$[*].key\"; got '%s': %s"
-                                                            .formatted(
-                                                                    key, path.value(), mistake))));
+            List.of("ids", "values", "ok").forEach(key -> checkSelector(request.path(), key));
         }
+    }
+
+    private void checkSelector(String request, String key) {
+        bindings.at(request + "." + key, String.class)
+                .ifPresent(path ->
+                        DriverClassPath.mistakeIn(path.value())
+                                .ifPresent(mistake ->
+                                        problems.add(
+                                                path.place(),
+                                                "%s must be a JSONPath, such as \"%s\"; got '%s': %s"
+                                                        .formatted(
+                                                                key,
+                                                                "ok".equals(key)
+                                                                        ? "$.result"
+                                                                        : "$[*].key",
+                                                                path.value(),
+                                                                mistake))));
     }
 }

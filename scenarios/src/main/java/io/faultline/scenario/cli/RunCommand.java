@@ -7,6 +7,7 @@ import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
+import io.faultline.scenario.campaign.BaselineFailure;
 import io.faultline.scenario.campaign.DirectoryLock;
 import io.faultline.scenario.program.OwnCode;
 import io.faultline.scenario.store.BuildManifest;
@@ -91,7 +92,11 @@ final class RunCommand implements Callable<Integer> {
         var build = BuildManifest.of(Stream.of(scenario));
         try (var _ = folder == null ? null : DirectoryLock.of(folder);
                 var watch = new Watch(scenario.phases().end(), err, gauge)) {
-            var run = Run.of(scenario, replay, Version.text(), watch);
+            var run =
+                    BaselineFailure.compared(
+                            read.withSeed(scenario.seed()),
+                            Run.of(scenario, replay, Version.text(), watch),
+                            calm -> Run.of(calm, replay, Version.text(), watch));
             watch.writes();
             if (!json) {
                 if (gauge == ProgressStyle.BAR && !Terminal.showsOutput()) {

@@ -24,6 +24,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -141,10 +142,10 @@ final class RunSource {
         }
         source.startWith(run.settings());
         var stored = source.read(run.source(), Map.of());
-        var former = formerSwarm(run, stored);
-        former.ifPresent(source::startWith);
+        var former = formerDefaults(run, stored);
+        source.startWith(former);
         var scenario =
-                (former.isPresent() ? source.read(run.source(), Map.of()) : stored)
+                (former.isEmpty() ? stored : source.read(run.source(), Map.of()))
                         .withSeed(run.seed());
         var changes = changes(run, scenario);
         changes.ifPresent(
@@ -156,15 +157,36 @@ final class RunSource {
                 changes.isPresent());
     }
 
-    /// The setting with which a seed of an earlier release's search gets the faults that it had.
-    private static Optional<Map<String, String>> formerSwarm(Recorded run, Scenario scenario) {
-        return scenario.swarm()
-                .filter(_ -> scenario.system().isBlackBox() && !run.madeBy().isAll(Version.text()))
-                .filter(swarm ->
-                        run.madeBy().precedeConnectionFaults() && swarm.hasDefaultKinds(scenario))
-                .map(swarm ->
-                        Stream.concat(swarm.without().stream(), Swarm.CONNECTION_KINDS.stream()))
-                .map(kinds -> Map.of("swarm.without", kinds.distinct().toList().toString()));
+    /// The settings with which a run of an earlier release gets the faults and the length that it
+    /// had.
+    private static Map<String, String> formerDefaults(Recorded run, Scenario scenario) {
+        var settings = new LinkedHashMap<String, String>();
+        if (!scenario.system().isBlackBox()
+                || run.madeBy().isAll(Version.text())
+                || !run.madeBy().precedeOneSwarm()) {
+            return settings;
+        }
+        scenario.swarm()
+                .filter(it -> it.hasDefaultKinds(scenario))
+                .ifPresent(swarm -> {
+                    if (swarm.kinds().isEmpty()) {
+                        settings.put("swarm.kinds", Swarm.formerKinds(scenario).toString());
+                    }
+                    if (run.madeBy().precedeConnectionFaults()) {
+                        settings.put(
+                                "swarm.without",
+                                Stream.concat(
+                                                swarm.without().stream(),
+                                                Swarm.CONNECTION_KINDS.stream())
+                                        .distinct()
+                                        .toList()
+                                        .toString());
+                    }
+                });
+        scenario.clients()
+                .filter(it -> it.settleWithin().isEmpty())
+                .ifPresent(_ -> settings.put("clients.settleWithin", "0s"));
+        return settings;
     }
 
     private static Optional<String> changes(Recorded run, Scenario scenario) {

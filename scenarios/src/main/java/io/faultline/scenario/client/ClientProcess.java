@@ -144,6 +144,7 @@ public final class ClientProcess {
         request.headers().forEach((header, value) -> add(name + ".headers." + header, value));
         request.json().ifPresent(json -> add(name + ".json", json.text()));
         request.body().ifPresent(body -> add(name + ".body", body));
+        request.ok().ifPresent(path -> add(name + ".ok", path));
         request.pageParameter().ifPresent(parameter -> add(name + ".pageParameter", parameter));
         request.save().forEach((value, path) -> add(name + ".save." + value, path));
         request.selector().ifPresent(path -> add(name + ".select", path));

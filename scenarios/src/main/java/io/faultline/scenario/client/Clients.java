@@ -27,17 +27,27 @@ public record Clients(
                                         + " ready",
                         byDefault = "60s")
                 Duration readyWithin,
+        @Setting(
+                        "how much longer than phases.verify the final read is repeated while"
+                            + " acknowledged writes are missing; default: 2m if the service is seen"
+                            + " to store writes after it has acknowledged them, and otherwise 0s")
+                Optional<Duration> settleWithin,
         @RemainingKeys @Setting("a client; the key is its hostname")
                 Map<String, DeclaredClient> clients) {
 
     /// The warm-up is extended in these steps.
     public static final Duration STEP = Duration.ofSeconds(1);
 
+    /// The default of `settleWithin` for a service that defers writes. Job queues commonly
+    /// redeliver the job of a dead worker after 30 to 90 seconds.
+    private static final Duration SETTLE_WITHIN = Duration.ofMinutes(2);
+
     private static final int LONGEST_NAME = 40;
 
     public Clients {
         clients = Collections.unmodifiableMap(new LinkedHashMap<>(clients));
         Require.positive("readyWithin", readyWithin);
+        settleWithin.ifPresent(it -> Require.notNegative("settleWithin", it));
         if (clients.isEmpty()) {
             throw new IllegalArgumentException(
                     "clients must contain at least one client, as in orders: { http: …, write: …,"
@@ -77,6 +87,13 @@ public record Clients(
 
     public Set<String> names() {
         return clients.keySet();
+    }
+
+    /// The most by which a run is extended for missing writes.
+    ///
+    /// @param isDeferred whether the service stores writes after it has acknowledged them
+    public Duration longestSettling(boolean isDeferred) {
+        return settleWithin.orElse(isDeferred ? SETTLE_WITHIN : Duration.ZERO);
     }
 
     /// The warm-up of a run in which some client never becomes ready.

@@ -49,6 +49,12 @@ public record RequestTemplate(
                                 + " completed operations; default: the whole body")
                 Optional<String> values,
         @Setting(
+                        "a JSONPath that must select a value other than null and false in the body"
+                                + " of a successful HTTP response, as in $.result; otherwise the"
+                                + " outcome is unknown; default: any body that does not report an"
+                                + " error")
+                Optional<String> ok,
+        @Setting(
                         "for list and copy: the query parameter that numbers the pages, which are"
                                 + " then all read; default: one request returns everything")
                 Optional<String> pageParameter,
@@ -80,6 +86,9 @@ public record RequestTemplate(
             throw new IllegalArgumentException(
                     "a request must have exactly one of get, post, put, patch, topic, query and"
                             + " command, as in post: /orders");
+        }
+        if (ok.isPresent() && paths.isEmpty()) {
+            throw new IllegalArgumentException("ok applies only to an HTTP request; remove it");
         }
         if (json.isPresent() && body.isPresent()) {
             throw new IllegalArgumentException("a request must not have both json and body");

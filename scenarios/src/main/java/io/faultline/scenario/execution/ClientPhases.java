@@ -6,6 +6,7 @@ import io.faultline.kernel.Outcome.Ending;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Simulation;
 import io.faultline.model.Part;
+import io.faultline.model.World;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.client.ClientProcess;
 import io.faultline.scenario.client.Clients;
@@ -82,16 +83,20 @@ final class ClientPhases {
     /// Runs to the end, or until the clients miss their deadline to become ready.
     ///
     /// @param advance runs the simulation until a time
-    Ended run(Function<SimTime, Outcome> advance) {
+    Ended run(World world, Function<SimTime, Outcome> advance) {
         if (scenario.clients().isEmpty()) {
             return AbortWatch.of(scenario).run(simulation, advance);
         }
         while (phase == RunPhase.WARMUP && due.isPresent() && !isCutShort()) {
             runUntil(due.get(), advance);
         }
-        return phase == RunPhase.WARMUP
-                ? Ended.byItself(last)
-                : AbortWatch.of(scenario).run(simulation, end -> runUntil(end, advance));
+        if (phase == RunPhase.WARMUP) {
+            return Ended.byItself(last);
+        }
+        var ended = AbortWatch.of(scenario).run(simulation, end -> runUntil(end, advance));
+        return new Ended(
+                new Settling(scenario, simulation, world).run(ended.outcome(), advance),
+                ended.failed());
     }
 
     /// Runs until a time, unless the run ends before or has passed it.

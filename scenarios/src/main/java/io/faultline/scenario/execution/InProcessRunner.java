@@ -79,6 +79,7 @@ public final class InProcessRunner implements SimulationRunner {
             alteration.reroll().ifPresent(reroll -> reroll(ready, reroll));
             ended =
                     ready.clients.run(
+                            ready.world,
                             hangs.around(end -> stops.runUntil(end, simulation, ready.world)));
         } catch (SimulationException broken) {
             if (broken.getCause() instanceof UnsupportedInSimulation unsupported) {
@@ -107,6 +108,9 @@ public final class InProcessRunner implements SimulationRunner {
                 ready.world.truth().partings(),
                 HostDisks.of(ready.world).losses(),
                 RequestLog.of(ready.world).requests(),
+                scenario.system().isBlackBox()
+                        ? NameService.of(ready.world).unreached()
+                        : List.of(),
                 hangs.finish(ended.outcome()));
     }
 

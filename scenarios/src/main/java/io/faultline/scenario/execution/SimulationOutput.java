@@ -7,6 +7,7 @@ import io.faultline.kernel.Trace;
 import io.faultline.model.cluster.NetworkPartitionState;
 import io.faultline.model.history.RecordedRequests;
 import io.faultline.model.runtime.disk.DiskLoss;
+import io.faultline.model.runtime.net.UnreachedAddress;
 import io.faultline.report.program.HangDumps;
 
 import java.util.Collections;
@@ -31,6 +32,7 @@ import java.util.TreeMap;
 /// @param partings the network partitions
 /// @param diskLosses the data that each power failure discarded from a program's disk, in order
 /// @param requests the requests behind the calls of declared clients
+/// @param unreached the names and addresses that hosts tried and never reached
 /// @param dumps the thread dumps of programs that may hang
 public record SimulationOutput(
         Trace trace,
@@ -46,6 +48,7 @@ public record SimulationOutput(
         List<NetworkPartitionState> partings,
         List<DiskLoss> diskLosses,
         RecordedRequests requests,
+        List<UnreachedAddress> unreached,
         HangDumps dumps) {
 
     /// An exhausted heap.
@@ -71,6 +74,7 @@ public record SimulationOutput(
                 List.of(),
                 List.of(),
                 RecordedRequests.NONE,
+                List.of(),
                 HangDumps.NONE);
     }
 
@@ -84,5 +88,6 @@ public record SimulationOutput(
         failed = List.copyOf(failed);
         partings = List.copyOf(partings);
         diskLosses = List.copyOf(diskLosses);
+        unreached = List.copyOf(unreached);
     }
 }

@@ -7,6 +7,7 @@ import io.faultline.report.diagnosis.History;
 import io.faultline.report.invariant.TermInvariants;
 import io.faultline.report.invariant.history.ClientHistory;
 import io.faultline.report.metric.Measurement;
+import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.scenario.Expectations;
 import io.faultline.scenario.Programs;
@@ -14,6 +15,7 @@ import io.faultline.scenario.Scenario;
 import io.faultline.scenario.execution.SimulationOutput;
 import io.faultline.scenario.program.PreparedPrograms;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +24,7 @@ import java.util.Set;
 /// The input of every [Check]: a finished run's scenario and simulation output, with the analyses
 /// of its trace.
 ///
+/// @param settling how much longer than planned the run waited for missing writes
 /// @param omittedFaults the positions of the faults that were left out
 /// @param history the run, prepared for diagnoses
 /// @param mandates the violations of invariants
@@ -31,6 +34,7 @@ import java.util.Set;
 /// @param progress empty if the progress of clients is not checked
 public record FinishedRun(
         Scenario scenario,
+        Duration settling,
         Set<Integer> omittedFaults,
         SimulationOutput output,
         History history,
@@ -65,7 +69,19 @@ public record FinishedRun(
     /// The results of the assertions in the code of its programs.
     List<Judgement> assertions() {
         return scenario.system() instanceof Programs programs
-                ? PreparedPrograms.of(programs.code()).assertions().judge(trace())
+                ? PreparedPrograms.of(programs.code()).assertions().judge(trace()).stream()
+                        .map(this::withLimit)
+                        .toList()
                 : List.of();
+    }
+
+    /// Only Java code is searched for the assertions that are never reached.
+    private Judgement withLimit(Judgement result) {
+        return result.is(CheckKind.OTHER_ASSERTIONS)
+                        && Observability.of(this).orElseThrow().hasCommands()
+                ? result.withFinding(
+                        result.finding()
+                                + "; those that a command neither reaches nor declares are unknown")
+                : result;
     }
 }

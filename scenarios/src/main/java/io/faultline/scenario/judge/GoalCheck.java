@@ -3,6 +3,7 @@ package io.faultline.scenario.judge;
 import io.faultline.report.goal.Aftermath;
 import io.faultline.report.goal.Goal;
 import io.faultline.report.goal.OwnGoal;
+import io.faultline.report.goal.ProgramsUp;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
@@ -19,7 +20,22 @@ final class GoalCheck implements Check {
 
     @Override
     public List<Judgement> judge(FinishedRun run) {
-        return run.expect().eventually().stream().map(goal -> judge(goal, run)).toList();
+        return run.expect().eventually().stream()
+                .map(goal -> withLimit(judge(goal, run), run))
+                .toList();
+    }
+
+    /// A program that hangs is not up, but only the threads of Java programs are examined.
+    private static Judgement withLimit(Judgement result, FinishedRun run) {
+        return Observability.of(run)
+                .filter(_ ->
+                        result.answer() == Answer.HELD
+                                && result.check().key().equals(new ProgramsUp().name()))
+                .flatMap(Observability::withoutThreads)
+                .map(hosts ->
+                        result.withFinding(
+                                result.finding() + "; a hang is not detected in " + hosts))
+                .orElse(result);
     }
 
     private static Judgement judge(Eventually expected, FinishedRun run) {

@@ -1,5 +1,6 @@
 package io.faultline.scenario.judge;
 
+import io.faultline.report.goal.ProgramsUp;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckId;
 import io.faultline.report.verdict.CheckKind;
@@ -17,6 +18,8 @@ import java.util.stream.Collectors;
 /// needed a feature that Faultline does not simulate.
 record InconclusiveRules(FinishedRun run) {
 
+    private static final CheckId PROGRAMS_UP = CheckKind.EVENTUALLY.of(new ProgramsUp().name());
+
     /// Returns the adjusted results, with added results that give the reasons.
     List<Judgement> apply(List<Judgement> checked) {
         var results = new ArrayList<>(checked);
@@ -31,12 +34,14 @@ record InconclusiveRules(FinishedRun run) {
     }
 
     /// An expected event may be missing only because its program exited. Observed violations stand.
+    /// `programs-up` ignores a program that was down before the first fault.
     private void afterFalseStart(StartupFailure start, List<Judgement> results) {
         var settled = settledObservations();
         results.replaceAll(it ->
                 it.answer() == Answer.VIOLATED
-                                && it.witness().isEmpty()
-                                && !settled.contains(it.check())
+                                        && it.witness().isEmpty()
+                                        && !settled.contains(it.check())
+                                || it.check().equals(PROGRAMS_UP)
                         ? it.inconclusive(
                                 "not tested because %s exited early: %s"
                                         .formatted(start.program(), it.remark()))

@@ -1,11 +1,13 @@
 package io.faultline.scenario.judge;
 
+import io.faultline.jdk.Platform;
 import io.faultline.kernel.Trace;
 import io.faultline.model.observation.ProgramObserved.AgentStarted;
 import io.faultline.model.observation.ProgramObserved.SubprocessExited;
 import io.faultline.model.observation.ProgramObserved.SubprocessNotFound;
 import io.faultline.report.verdict.Note;
 import io.faultline.scenario.Programs;
+import io.faultline.scenario.program.CommandProgram;
 import io.faultline.scenario.program.JvmOptionSettings;
 
 import java.util.ArrayList;
@@ -13,6 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Produces verdict notes on how simulated programs ran differently than on a real host: ignored
 /// JVM options, the limits of Java agents, and simulated or missing subprocesses.
@@ -36,6 +39,32 @@ public record LaunchNotes(Programs programs, Trace trace) {
                     new Note(
                             "JVM options",
                             "without effect: " + JvmOptionSettings.describe(ignored)));
+        }
+        var commands =
+                programs.programs().keySet().stream()
+                        .filter(it -> programs.whole(it).command().isPresent())
+                        .toList();
+        if (programs.preemptEvery().isPresent() && !commands.isEmpty()) {
+            notes.add(
+                    new Note(
+                            "preemptEvery",
+                            "without effect on %s: the threads of a command switch only at system calls"
+                                    .formatted(Observability.listed(commands))));
+        }
+        var redirected =
+                commands.stream()
+                        .filter(it ->
+                                Stream.of(
+                                                Platform.SDK_VARIABLE,
+                                                CommandProgram.SDK_DIRECTORY_VARIABLE)
+                                        .anyMatch(programs.whole(it).environment()::containsKey))
+                        .toList();
+        if (!redirected.isEmpty()) {
+            notes.add(
+                    new Note(
+                            "assertions",
+                            "the environment of %s redirects the output of the Antithesis SDK, which is then not checked"
+                                    .formatted(Observability.listed(redirected))));
         }
         if (trace.has(AgentStarted.class)) {
             notes.add(new Note("Java agents", AGENT_LIMITS));

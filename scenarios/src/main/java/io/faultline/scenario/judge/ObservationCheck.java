@@ -5,9 +5,12 @@ import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
+import io.faultline.scenario.Expectations;
 import io.faultline.scenario.Finding;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// Checks that a run's trace contains the events that the scenario lists under `expect.observed`,
 /// and the event sequences under `expect.order`.
@@ -15,9 +18,43 @@ final class ObservationCheck implements Check {
 
     @Override
     public List<Judgement> judge(FinishedRun run) {
-        return run.expect().judge(run.trace(), run.scenario().phases()).stream()
-                .map(it -> judgement(it, concern(it, run), run.trace()))
-                .toList();
+        var findings = run.expect().judge(run.trace(), run.scenario().phases());
+        var observability = Observability.of(run);
+        var results = new ArrayList<Judgement>();
+        for (var finding : findings) {
+            int position = results.size();
+            var result = judgement(finding, concern(finding, run), run.trace());
+            results.add(
+                    observability
+                            .flatMap(it -> gap(finding, position, run.expect(), it))
+                            .map(gap ->
+                                    new Judgement(
+                                            result.check(),
+                                            Concern.COVERAGE,
+                                            Answer.INCONCLUSIVE,
+                                            gap))
+                            .orElse(result));
+        }
+        return results;
+    }
+
+    /// Why a result that rests on the absence of events proves nothing.
+    ///
+    /// @param position among the entries of `observed`, which those of `order` follow
+    private static Optional<String> gap(
+            Finding finding, int position, Expectations expect, Observability observability) {
+        if (position < expect.observed().size()) {
+            var expected = expect.observed().get(position);
+            boolean restsOnAbsence =
+                    finding.held() ? expected.count().isPresent() : finding.witness().isEmpty();
+            return observability
+                    .gap(expected.pattern().meant(), expected.by())
+                    .filter(_ -> restsOnAbsence);
+        }
+        return expect.order().get(position - expect.observed().size()).steps().stream()
+                .filter(_ -> !finding.held())
+                .flatMap(step -> observability.gap(step.meant(), Optional.empty()).stream())
+                .findFirst();
     }
 
     /// A program that fails to do something within a period, such as after a fault, violates

@@ -12,6 +12,7 @@ import io.faultline.scenario.Judge;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// Checks that the events and diagnoses that a scenario lists under `expect.never` did not occur in
 /// a run, and that the ones under `expect.sometimes` did.
@@ -38,7 +39,7 @@ final class OccurrenceCheck implements Check {
             results.add(
                     Diagnosis.named(label)
                             .map(kind -> kind.sometimes(label, run.findings()))
-                            .orElseGet(() -> Occurrence.named(label).sometimes(run.trace())));
+                            .orElseGet(() -> sometimes(Occurrence.named(label), run)));
         }
         return results;
     }
@@ -57,7 +58,13 @@ final class OccurrenceCheck implements Check {
                                 CheckKind.NEVER.of(Judge.ANYTHING),
                                 Concern.SAFETY,
                                 Answer.HELD,
-                                "nothing was found"))
+                                "nothing was found"
+                                        + Observability.of(run)
+                                                .map(it ->
+                                                        "; not looked for: "
+                                                                + String.join(
+                                                                        "; ", it.notLookedFor()))
+                                                .orElse("")))
                 : found;
     }
 
@@ -66,7 +73,9 @@ final class OccurrenceCheck implements Check {
     private static Judgement never(Occurrence occurrence, FinishedRun run) {
         var scenario = run.scenario();
         if (occurrence.isOfPrograms()) {
-            return new ProgramCheck(scenario, run.trace()).never(occurrence);
+            return ProgramFindings.of(occurrence, run)
+                    .map(ProgramFindings::never)
+                    .orElseGet(() -> ifObservable(occurrence.never(run.trace()), occurrence, run));
         }
         var judgement = occurrence.never(run.trace());
         return judgement.answer() == Answer.HELD
@@ -76,5 +85,21 @@ final class OccurrenceCheck implements Check {
                         .map(it -> it.judgement(judgement.check(), scenario.phases().end()))
                         .orElse(judgement)
                 : judgement;
+    }
+
+    private static Judgement sometimes(Occurrence occurrence, FinishedRun run) {
+        return ProgramFindings.of(occurrence, run)
+                .map(ProgramFindings::sometimes)
+                .orElseGet(() -> occurrence.sometimes(run.trace()));
+    }
+
+    private static Judgement ifObservable(
+            Judgement absence, Occurrence occurrence, FinishedRun run) {
+        return Observability.of(run)
+                .filter(_ -> absence.answer() == Answer.HELD)
+                .flatMap(it -> it.gap(occurrence.kind(), Optional.empty()))
+                .map(gap ->
+                        new Judgement(absence.check(), Concern.COVERAGE, Answer.INCONCLUSIVE, gap))
+                .orElse(absence);
     }
 }

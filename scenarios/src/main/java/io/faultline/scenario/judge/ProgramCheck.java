@@ -36,7 +36,7 @@ public record ProgramCheck(Scenario scenario, Trace trace) {
     private List<Judgement> failed(boolean isComplete) {
         var judgements = new ArrayList<Judgement>();
         Stream.of(Occurrence.ASSERTION_FAILED, Occurrence.THREAD_DEADLOCK)
-                .filter(occurrence -> !isNamed(occurrence))
+                .filter(occurrence -> !scenario.expect().names(occurrence.label()))
                 .map(occurrence -> occurrence.never(trace))
                 .filter(judgement -> judgement.answer() == Answer.VIOLATED)
                 .forEach(judgements::add);
@@ -51,26 +51,10 @@ public record ProgramCheck(Scenario scenario, Trace trace) {
         return judgements;
     }
 
-    /// Checks that a kind of thread failure never occurs. With assertions disabled, the absence of
-    /// failed assertions proves nothing.
-    public Judgement never(Occurrence occurrence) {
-        var judgement = occurrence.never(trace);
-        return occurrence == Occurrence.ASSERTION_FAILED
-                        && judgement.answer() == Answer.HELD
-                        && scenario.system() instanceof Programs programs
-                        && !programs.hasAssertionsEnabled()
-                ? new Judgement(
-                        judgement.check(),
-                        Concern.COVERAGE,
-                        Answer.INCONCLUSIVE,
-                        "assert statements are disabled; set programs.enableAssertions: true")
-                : judgement;
-    }
-
     /// The uncaught exceptions, unless the scenario forbids, expects or tolerates them.
     public Optional<UnexpectedFinding> uncaught() {
         var occurrence = Occurrence.UNCAUGHT_EXCEPTION;
-        if (!trace.has(UncaughtException.class) || isNamed(occurrence)) {
+        if (!trace.has(UncaughtException.class) || scenario.expect().names(occurrence.label())) {
             return Optional.empty();
         }
         var judgement = occurrence.never(trace);
@@ -91,12 +75,6 @@ public record ProgramCheck(Scenario scenario, Trace trace) {
                         Optional.of(judgement.check()),
                         "tolerates: [" + occurrence.label() + "]",
                         first.index()));
-    }
-
-    private boolean isNamed(Occurrence occurrence) {
-        var expect = scenario.expect();
-        return Stream.of(expect.never(), expect.sometimes(), expect.tolerates())
-                .anyMatch(names -> names.contains(occurrence.label()));
     }
 
     private boolean hasDeadlock(String program) {

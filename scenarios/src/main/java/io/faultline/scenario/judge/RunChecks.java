@@ -51,7 +51,11 @@ public final class RunChecks {
         ALL.forEach(check -> results.addAll(check.judge(run)));
         var notes = notes(run);
         LaunchHints.addTo(results, notes, run.trace());
-        return new Verdict(new InconclusiveRules(run).apply(results), notes);
+        var missing = new MissingWrites(run);
+        var decided =
+                new InconclusiveRules(run).apply(results).stream().map(missing::refine).toList();
+        missing.remedy(decided).ifPresent(notes::add);
+        return new Verdict(decided, notes);
     }
 
     private static List<Note> notes(FinishedRun run) {
@@ -64,6 +68,7 @@ public final class RunChecks {
         if (system instanceof Programs programs) {
             notes.addAll(new LaunchNotes(programs, run.trace()).notes());
         }
+        ProgramFindings.in(run).forEach(it -> it.note().ifPresent(notes::add));
         var servers = run.clients().ignoredServers();
         if (!servers.isEmpty()) {
             notes.add(

@@ -16,26 +16,20 @@ import io.faultline.scenario.ExpectedObservation;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.execution.CrashLoop;
 
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// A simulated program that failed at start-up: it exited with an error before any fault was
 /// injected. This usually means a misconfiguration, so the run is inconclusive.
 ///
 /// @param exit the trace entry of the exit
-/// @param said the last exception and the last line that the program printed, without stack frames
+/// @param said the error and the last line that the program printed, without stack frames
 public record StartupFailure(Trace.Entry exit, List<String> said) {
-
-    private static final Pattern EXCEPTION =
-            Pattern.compile("(Exception in thread|Caused by:) .*|[\\w.$]+(Exception|Error)(:.*)?");
 
     /// The first unexpected start-up failure, or else the exit that completed a crash loop.
     public static Optional<StartupFailure> in(Scenario scenario, Trace trace) {
@@ -48,7 +42,7 @@ public record StartupFailure(Trace.Entry exit, List<String> said) {
     public static StartupFailure withoutError(Trace trace, Trace.Entry exit) {
         for (var entry : trace.only(Printed.class)) {
             var line = ((Printed) entry.what()).line();
-            if (entry.actor().equals(exit.actor()) && isSentence(line)) {
+            if (entry.actor().equals(exit.actor()) && ExitCauses.isSentence(line)) {
                 return new StartupFailure(exit, List.of(line));
             }
         }
@@ -69,32 +63,25 @@ public record StartupFailure(Trace.Entry exit, List<String> said) {
 
     /// All start-up failures in order, without programs that worked after a restart.
     public static List<StartupFailure> all(Trace trace) {
-        var said = new HashMap<String, String>(); // looked up, never iterated
-        var thrown = new HashMap<String, String>(); // looked up, never iterated
+        var causes = new ExitCauses();
         var failed = new LinkedHashMap<String, StartupFailure>();
         var running = new HashSet<String>();
         boolean isBefore = true;
         for (var entry :
                 trace.only(FaultInjected.class, NodeCrashed.class, ProgramObserved.class)) {
             var program = entry.actor();
+            if (isBefore) {
+                causes.read(entry);
+            }
             switch (entry.what()) {
                 case FaultInjected _ -> isBefore = false;
                 case ProgramStarted _ -> running.add(program);
-                case Printed(var line, _) -> {
-                    if (isBefore && isSentence(line)) {
-                        said.put(program, line);
-                        if (EXCEPTION.matcher(line).matches()) {
-                            thrown.put(program, line);
-                        }
-                    }
-                }
                 case ProgramExited(var code) when code != 0 -> {
                     running.remove(program);
                     if (isBefore) {
+                        var cause = causes.of(entry);
                         var last =
-                                Stream.of(thrown.get(program), said.get(program))
-                                        .filter(Objects::nonNull)
-                                        .distinct()
+                                Stream.concat(cause.error().stream(), cause.lastLine().stream())
                                         .toList();
                         failed.putIfAbsent(program, new StartupFailure(entry, last));
                     }
@@ -117,15 +104,11 @@ public record StartupFailure(Trace.Entry exit, List<String> said) {
             var line = ((Printed) entry.what()).line();
             if (entry.index() < before
                     && hosts.test(entry.actor())
-                    && EXCEPTION.matcher(line).matches()) {
+                    && ExitCauses.EXCEPTION.matcher(line).matches()) {
                 last = Optional.of(Printable.of(line));
             }
         }
         return last;
-    }
-
-    private static boolean isSentence(String line) {
-        return !line.isBlank() && !Character.isWhitespace(line.charAt(0));
     }
 
     /// The name of the program.

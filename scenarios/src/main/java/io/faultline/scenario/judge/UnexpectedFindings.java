@@ -51,6 +51,7 @@ public record UnexpectedFindings(FinishedRun run) {
             }
         }
         new ProgramCheck(run.scenario(), mandates.trace()).uncaught().ifPresent(breaches::add);
+        ProgramFindings.in(run).forEach(it -> it.unexpected().ifPresent(breaches::add));
         lostAppends().ifPresent(breaches::add);
         return UnexpectedFinding.of(run.findings(), this::isNamed, breaches, run.end());
     }

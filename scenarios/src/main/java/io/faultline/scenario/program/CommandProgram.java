@@ -1,5 +1,6 @@
 package io.faultline.scenario.program;
 
+import io.faultline.jdk.Platform;
 import io.faultline.model.runtime.NativeLaunch;
 import io.faultline.scenario.format.Literal;
 import io.faultline.supervisor.NativeCommand;
@@ -22,15 +23,26 @@ public final class CommandProgram {
     /// The working directory of every command.
     public static final String DIRECTORY = "/app";
 
+    /// Names the directory of the file to which the fallback SDK of Antithesis writes.
+    public static final String SDK_DIRECTORY_VARIABLE = "ANTITHESIS_OUTPUT_DIR";
+
     private static final String SYSTEM_PATH = "/usr/local/bin:/usr/bin:/bin";
 
     /// The runtimes that a shell script finds in the same place as the user's shell does.
     private static final List<String> RUNTIMES = List.of("python3", "node");
 
     /// Default environment variables, as in container images. Python would otherwise buffer its
-    /// logs, and lose them in a crash.
+    /// logs, and lose them in a crash. The Antithesis SDKs would discard their assertions.
     private static final Map<String, String> DEFAULTS =
-            Map.of("LANG", "C.UTF-8", "PYTHONUNBUFFERED", "1");
+            Map.of(
+                    "LANG",
+                    "C.UTF-8",
+                    "PYTHONUNBUFFERED",
+                    "1",
+                    Platform.SDK_VARIABLE,
+                    NativeCommand.SDK_OUTPUT,
+                    SDK_DIRECTORY_VARIABLE,
+                    NativeCommand.SDK_DIRECTORY);
 
     private final ProgramSettings settings;
     private final ProjectView view;

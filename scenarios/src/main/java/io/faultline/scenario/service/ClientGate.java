@@ -130,6 +130,11 @@ final class ClientGate implements SocketFilter {
     }
 
     @Override
+    public void unresolved(String name) {
+        network.unresolved(name);
+    }
+
+    @Override
     public String name(int address) {
         return network.name(address);
     }

@@ -2,6 +2,8 @@ package io.faultline.scenario.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.scenario.Sketch;
+import io.faultline.scenario.Source;
 import io.faultline.scenario.Swarm;
 import io.faultline.scenario.campaign.Fields;
 import io.faultline.scenario.campaign.VersionStamp;
@@ -9,6 +11,8 @@ import io.faultline.scenario.campaign.VersionStamp;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -229,22 +233,44 @@ class FailureCausesTest {
                 .contains("base", "ERROR cannot recover");
     }
 
-    @Test
-    void aSeedOfAReleasedSearchKeepsItsFaults() throws IOException {
-        var kinds = Swarm.CONNECTION_KINDS.toString();
+    @ParameterizedTest
+    @CsvSource({"53b80d33de2c, true", "5b83a76cb466, false"})
+    void aSeedOfAReleasedSearchKeepsItsFaults(String release, boolean precedesConnectionFaults)
+            throws IOException {
+        var file = folder.resolve("project/store.yaml");
+        var former = Swarm.formerKinds(Sketch.of(Source.of(file)).scenario());
+        var without = precedesConnectionFaults ? Swarm.CONNECTION_KINDS : List.of();
         search(
-                folder.resolve("project/store.yaml"),
-                "released",
+                file,
+                release,
                 "--set=programs.store.replicas=2",
-                "--set=swarm={ faults: 30, without: " + kinds + " }");
-        var plan = folder.resolve("released/scenario.resolved.yaml");
-        var stored = Files.readString(plan).replaceFirst("without:[^]]*dns-delay]?", "without: []");
-        Files.writeString(plan, VersionStamp.read("0.1.0-SNAPSHOT+53b80d33de2c").into(stored));
+                "--set=swarm={ faults: 30, kinds: %s, without: %s }".formatted(former, without));
+        var plan = folder.resolve(release).resolve("scenario.resolved.yaml");
+        var stored =
+                Files.readString(plan)
+                        .replaceFirst(
+                                "(?s)kinds:.*?\\n( *)without:(?: \\[]|[^]]*dns-delay]?)",
+                                "kinds: []\n$1without: []");
+        Files.writeString(plan, VersionStamp.read("0.1.0-SNAPSHOT+" + release).into(stored));
 
-        assertThat(stored).doesNotContain("dns-delay");
-        for (int seed = 1; seed <= 6; seed++) {
-            assertThat(Cli.run("replay", at("released"), "--seed=" + seed).out())
+        assertThat(stored).doesNotContain("dns-delay", "wipe");
+        for (int seed = 1; seed <= 3; seed++) {
+            assertThat(Cli.run("replay", at(release), "--seed=" + seed).out())
                     .contains("as recorded");
         }
+    }
+
+    @Test
+    void aSearchNamesTheKindsOfFaultThatNoSeedExercised() {
+        var search =
+                Cli.run(
+                        "search",
+                        at("project/store.yaml"),
+                        "--seeds=1",
+                        "--out",
+                        at("few"),
+                        "--set=swarm={ faults: 1, kinds: [pause, graceful-stop] }");
+
+        assertThat(search.out()).containsPattern("\\nnot exercised  (pause|graceful-stop)\\n");
     }
 }

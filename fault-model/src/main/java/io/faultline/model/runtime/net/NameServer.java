@@ -7,7 +7,9 @@ import io.faultline.model.runtime.net.DnsQuery.ResponseCode;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /// Answers the DNS queries that one host's programs send over UDP. Like the stub of
@@ -31,8 +33,11 @@ final class NameServer {
 
     private final NameService names;
     private final DnsClient faults;
+    private final Consumer<String> unresolved;
 
-    NameServer(NameService names, DnsClient faults) {
+    /// @param unresolved receives each name whose address was asked for in vain
+    NameServer(NameService names, DnsClient faults, Consumer<String> unresolved) {
+        this.unresolved = unresolved;
         this.names = names;
         this.faults = faults;
     }
@@ -62,6 +67,9 @@ final class NameServer {
         }
         var record = address(query.name()).or(() -> pointer(query.name()));
         boolean exists = record.isPresent() || query.name().isEmpty();
+        if (!exists && !query.name().toLowerCase(Locale.ROOT).endsWith(".arpa")) {
+            unresolved.accept(query.name());
+        }
         return query.response(
                 exists ? ResponseCode.NOERROR : ResponseCode.NXDOMAIN,
                 record.filter(it -> query.asksFor(it.type())).stream().toList());

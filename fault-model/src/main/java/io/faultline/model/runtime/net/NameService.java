@@ -33,6 +33,7 @@ public final class NameService {
     /// The nodes that got the addresses from [#FIRST_REASSIGNED] on.
     private final List<Node> reassigned = new ArrayList<>();
 
+    private final AddressLog addresses = new AddressLog(this);
     private List<Bytes> sizes = List.of();
     private boolean observesConnections;
 
@@ -102,6 +103,15 @@ public final class NameService {
     /// The amounts of received data that are recorded, in ascending order.
     List<Bytes> sizes() {
         return sizes;
+    }
+
+    AddressLog addresses() {
+        return addresses;
+    }
+
+    /// The names and addresses that hosts have tried and never reached.
+    public List<UnreachedAddress> unreached() {
+        return addresses.unreached(nodes);
     }
 
     /// The stacks of all nodes, in order.

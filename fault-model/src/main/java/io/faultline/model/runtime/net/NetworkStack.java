@@ -98,7 +98,8 @@ public class NetworkStack implements Endpoint, Sockets {
         this.host = new OperatingSystem(node);
         this.network = network;
         this.names = names;
-        this.nameServer = new NameServer(names, dns);
+        this.nameServer =
+                new NameServer(names, dns, name -> names.addresses().unresolved(node, name));
         this.address = address;
         this.arrivals = new PacketSummary(node.id());
         var chance = Kronos.random("ports/" + node);
@@ -122,6 +123,12 @@ public class NetworkStack implements Endpoint, Sockets {
     @NonEvent
     public int lookup(String name) {
         return names.lookup(name);
+    }
+
+    @Override
+    @NonEvent
+    public void unresolved(String name) {
+        names.addresses().unresolved(node, name);
     }
 
     @Override
@@ -268,6 +275,7 @@ public class NetworkStack implements Endpoint, Sockets {
     void add(AcceptQueue listener) {
         int port = listener.local().port();
         tcpPorts.take(port, listener);
+        names.addresses().listens(node, listener.local(), true);
         if (!listeners.containsKey(port)) {
             Kronos.observe(new PortOpened(port));
         }
@@ -291,6 +299,7 @@ public class NetworkStack implements Endpoint, Sockets {
     void add(UdpSocket socket) {
         int port = socket.local().port();
         udpPorts.take(port, socket);
+        names.addresses().listens(node, socket.local(), false);
         udpSockets.computeIfAbsent(port, _ -> new ArrayList<>(1)).add(socket);
     }
 
@@ -303,6 +312,13 @@ public class NetworkStack implements Endpoint, Sockets {
             if (those.isEmpty()) {
                 udpSockets.remove(port);
             }
+        }
+    }
+
+    /// Records that a connection begins or a datagram is sent. `isReachable` expects no listener.
+    void tried(Address remote, boolean isTcp) {
+        if (remote.port() != ECHO_PORT) {
+            names.addresses().tried(node, remote, isTcp);
         }
     }
 
@@ -485,6 +501,7 @@ public class NetworkStack implements Endpoint, Sockets {
                         new Address(syn.from(), syn.fromPort()),
                         new SocketOptionValues(listener.options()));
         add(connection);
+        names.addresses().reached(node, connection.local(), true);
         connection.accept(syn, listener);
     }
 
@@ -518,6 +535,7 @@ public class NetworkStack implements Endpoint, Sockets {
         if (Address.isMulticast(datagram.to())) {
             receivers.forEach(socket -> socket.arrives(datagram));
         } else if (!receivers.isEmpty()) {
+            names.addresses().reached(node, new Address(datagram.to(), datagram.toPort()), false);
             PortTable.balance(receivers.getFirst(), receivers, datagram.from(), datagram.fromPort())
                     .arrives(datagram);
         } else {

@@ -124,6 +124,7 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
         }
         join(new TcpConnection(stack, new Address(from, source), remote, options()));
         stack.add(connection);
+        stack.tried(remote, true);
         connection.connect();
         return -EINPROGRESS;
     }

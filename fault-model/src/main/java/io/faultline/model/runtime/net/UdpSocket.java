@@ -133,6 +133,7 @@ final class UdpSocket extends SimulatedSocket implements UdpCalls, PortTable.Hol
         } else if (NameServer.receives(datagram)) {
             stack.query(datagram);
         } else {
+            stack.tried(new Address(host, to.port()), false);
             stack.send(datagram);
         }
         return length;

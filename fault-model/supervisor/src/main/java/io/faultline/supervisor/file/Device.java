@@ -35,6 +35,16 @@ public final class Device extends OpenFileDescription {
         return new Device(FileType.PIPE, OpenFlags.WRITE_ONLY, _ -> new byte[0], sink);
     }
 
+    /// A regular file whose contents go to a reader, and which therefore stays empty.
+    public static Device log(int flags, Consumer<byte[]> sink) {
+        return new Device(FileType.REGULAR, flags, _ -> new byte[0], sink);
+    }
+
+    /// Whether `ftruncate` and `fsync` succeed, without an effect.
+    public static boolean isLog(OpenFileDescription description) {
+        return description instanceof Device device && device.type == FileType.REGULAR;
+    }
+
     @Override
     public int ready() {
         return type == FileType.PIPE ? OUT : IN | OUT;

@@ -1,0 +1,76 @@
+package io.faultline.model.runtime.crash;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/// Reads the report with which Go's runtime ends a process: a panic or a fatal error, followed by
+/// the stack of the goroutine that caused it.
+///
+/// Go has no `assert` statement. A panic counts as a failed assertion if its message says so.
+final class GoPanicReader implements CrashReader {
+
+    private static final Pattern HEADER =
+            Pattern.compile("(panic|fatal error|SIG(SEGV|ABRT|BUS|ILL|FPE)): .*");
+    private static final Pattern GOROUTINE = Pattern.compile("(goroutine \\d+) .*:");
+    private static final Pattern ASSERTION =
+            Pattern.compile("(?i)(?<!type )\\bassert|\\binvariant");
+
+    /// The exit code of a panic, and that of `GOTRACEBACK=crash`, which raises `SIGABRT`.
+    private static final Set<Integer> EXIT_CODES = Set.of(2, 134);
+
+    private final Consumer<CrashReport> found;
+    private final WrittenLines lines = new WrittenLines(line -> line(line.text()));
+    private final List<String> frames = new ArrayList<>();
+    private String header = "";
+    private String goroutine = "";
+    private String function = "";
+    private boolean isInStack;
+
+    GoPanicReader(Consumer<CrashReport> found) {
+        this.found = found;
+    }
+
+    @Override
+    public void read(String text, boolean isError) {
+        if (isError) {
+            lines.add(text);
+        }
+    }
+
+    private void line(String line) {
+        var first = GOROUTINE.matcher(line);
+        if (HEADER.matcher(line).matches()) {
+            header = line;
+            goroutine = "";
+            frames.clear();
+        } else if (!header.isEmpty() && goroutine.isEmpty() && first.matches()) {
+            goroutine = first.group(1);
+            isInStack = true;
+        } else if (line.isEmpty() || frames.size() == MOST_FRAMES) {
+            isInStack = false;
+        } else if (isInStack && line.startsWith("\t")) {
+            frames.add("%s (%s)".formatted(function, line.strip().split(" \\+0x", 2)[0]));
+        } else if (isInStack) {
+            // The arguments are addresses, which differ between otherwise equal crashes.
+            function =
+                    line.endsWith(")")
+                            ? line.substring(0, Math.max(0, line.lastIndexOf('(')))
+                            : line;
+        }
+    }
+
+    @Override
+    public void failed(int code) {
+        if (!header.isEmpty() && EXIT_CODES.contains(code)) {
+            found.accept(
+                    new CrashReport(
+                            goroutine.isEmpty() ? CrashReport.MAIN_THREAD : goroutine,
+                            header,
+                            List.copyOf(frames),
+                            ASSERTION.matcher(header).find()));
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package io.faultline.model.runtime.crash;
+
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/// Reads the report that Node.js prints for an uncaught exception or an unhandled rejection: the
+/// source line with a caret below it, the error, and since Node.js 17 a line with its version.
+///
+/// An `AssertionError` also counts if the program catches and logs it, as frameworks do.
+final class NodeCrashReader implements CrashReader {
+
+    private static final Pattern VERSION =
+            Pattern.compile("(?m)^Node\\.js v\\d+\\.\\d+\\.\\d+\\S*$");
+    private static final Pattern CARET = Pattern.compile("\\A\\n*.+:\\d+\\n.*\\n[ \\t]*+\\^*+\\n");
+    private static final Pattern ASSERTION =
+            Pattern.compile("AssertionError \\[ERR_ASSERTION]: .*|(?m:^Assertion failed(: .*)?$)");
+
+    private final Consumer<CrashReport> found;
+
+    /// The last write to standard error. Node.js writes a report at once, and then its version.
+    private String last = "";
+
+    NodeCrashReader(Consumer<CrashReport> found) {
+        this.found = found;
+    }
+
+    @Override
+    public void read(String text, boolean isError) {
+        if (isError && text.contains("Node.js v") && VERSION.matcher(text).find()) {
+            reportLast();
+            return;
+        }
+        var assertion = ASSERTION.matcher(text);
+        if (text.contains("Assertion") && assertion.find()) {
+            found.accept(
+                    new CrashReport(
+                            CrashReport.MAIN_THREAD,
+                            assertion.group(),
+                            frames(text.substring(assertion.end())),
+                            true));
+            last = "";
+        } else if (isError && !text.isBlank() && !text.startsWith("(Use `node --trace-uncaught")) {
+            last = text;
+        }
+    }
+
+    /// Earlier versions print no version line.
+    @Override
+    public void failed(int code) {
+        if (CARET.matcher(last).find()) {
+            reportLast();
+        }
+    }
+
+    private void reportLast() {
+        var caret = CARET.matcher(last);
+        var error = caret.find() ? last.substring(caret.end()) : last;
+        error.lines()
+                .map(String::strip)
+                .filter(line -> !line.isEmpty())
+                .findFirst()
+                .ifPresent(line ->
+                        found.accept(
+                                new CrashReport(
+                                        CrashReport.MAIN_THREAD,
+                                        line,
+                                        frames(error),
+                                        line.startsWith("AssertionError"))));
+        last = "";
+    }
+
+    /// The first stack trace in a text. An error's properties follow its last frame, in braces.
+    private static List<String> frames(String text) {
+        return text.lines()
+                .map(String::strip)
+                .dropWhile(line -> !line.startsWith("at "))
+                .takeWhile(line -> line.startsWith("at "))
+                .limit(MOST_FRAMES)
+                .map(line ->
+                        line.substring(
+                                "at ".length(), line.length() - (line.endsWith(" {") ? 2 : 0)))
+                .toList();
+    }
+}

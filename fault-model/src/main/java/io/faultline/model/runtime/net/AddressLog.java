@@ -1,0 +1,162 @@
+package io.faultline.model.runtime.net;
+
+import io.faultline.jdk.Address;
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Simulation;
+import io.faultline.kernel.entity.Kronos;
+import io.faultline.model.cluster.Node;
+import io.faultline.model.runtime.net.UnreachedAddress.Reason;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Records which names and addresses the hosts of a run try, and where they listen, to find the
+/// [UnreachedAddress]es. It is kept outside the trace, so it does not affect the fingerprint.
+final class AddressLog {
+
+    /// Further targets are ignored, so that a program that scans addresses cannot fill the heap.
+    private static final int MOST_TARGETS = 100_000;
+
+    /// @param isLoopback whether the address is one of the loopback interface
+    private record Port(Node node, boolean isLoopback, int number, boolean isTcp) {}
+
+    private static final class Attempts {
+
+        private final Node node;
+        private final SimTime first = new SimTime(Kronos.currentTime());
+        private final int entry = Simulation.current("a program").trace().size();
+        private long count;
+
+        Attempts(Node node) {
+            this.node = node;
+        }
+    }
+
+    /// An IP address that no host has.
+    private record Foreign(Address address, boolean isTcp) {}
+
+    private final NameService names;
+
+    /// By [Port], [Foreign] address or unknown name, in the order of their first attempts.
+    private final Map<Object, Attempts> tried = new LinkedHashMap<>();
+
+    // Both are looked up, never iterated.
+    private final Set<Object> reached = new HashSet<>();
+    private final Set<Port> served = new HashSet<>();
+
+    AddressLog(NameService names) {
+        this.names = names;
+    }
+
+    void unresolved(Node node, String name) {
+        count(node, name.toLowerCase(Locale.ROOT));
+    }
+
+    /// A connection begins, or a datagram is sent.
+    void tried(Node node, Address remote, boolean isTcp) {
+        count(node, target(node, remote, isTcp));
+    }
+
+    /// A host has answered a connection's first packet, or has received a datagram.
+    void reached(Node node, Address local, boolean isTcp) {
+        reached.add(target(node, local, isTcp));
+    }
+
+    void listens(Node node, Address local, boolean isTcp) {
+        boolean isLoopback = Address.isLoopback(local.host());
+        served.add(new Port(node, isLoopback, local.port(), isTcp));
+        if (local.host() == Address.ANY) {
+            served.add(new Port(node, true, local.port(), isTcp));
+        }
+    }
+
+    private Object target(Node node, Address address, boolean isTcp) {
+        boolean isLoopback = Address.isLoopback(address.host());
+        var holder = isLoopback ? Optional.of(node) : names.holder(address.host());
+        return holder.isPresent()
+                ? new Port(holder.get(), isLoopback, address.port(), isTcp)
+                : new Foreign(address, isTcp);
+    }
+
+    private void count(Node node, Object target) {
+        if (tried.size() < MOST_TARGETS || tried.containsKey(target)) {
+            tried.computeIfAbsent(target, _ -> new Attempts(node)).count++;
+        }
+    }
+
+    /// In the order of their first attempts.
+    ///
+    /// @param nodes all hosts of the run
+    List<UnreachedAddress> unreached(List<Node> nodes) {
+        var found = new ArrayList<UnreachedAddress>();
+        tried.forEach((target, attempts) -> {
+            if (!reached.contains(target) && !isHarmless(target, attempts.node)) {
+                found.add(
+                        new UnreachedAddress(
+                                attempts.node.id().name(),
+                                text(target),
+                                reason(target),
+                                attempts.first,
+                                attempts.entry,
+                                attempts.count,
+                                listeners(target, nodes)));
+            }
+        });
+        return found;
+    }
+
+    /// A server may probe its own port before it listens, and may reply to a datagram whose sender
+    /// has given up.
+    private boolean isHarmless(Object target, Node node) {
+        return target instanceof Port port
+                && served.contains(port)
+                && (port.node == node || !port.isTcp);
+    }
+
+    private static String text(Object target) {
+        return switch (target) {
+            case Port(var node, var isLoopback, var number, var isTcp) ->
+                    (isLoopback ? "localhost" : node.id().name())
+                            + ":"
+                            + number
+                            + (isTcp ? "" : "/udp");
+            case Foreign(var address, var isTcp) ->
+                    Address.text(address.host()) + ":" + address.port() + (isTcp ? "" : "/udp");
+            default -> target.toString();
+        };
+    }
+
+    private Reason reason(Object target) {
+        if (!(target instanceof Port port)) {
+            return Reason.NO_SUCH_HOST;
+        }
+        if (served.contains(port)) {
+            return Reason.UNAVAILABLE;
+        }
+        return served.contains(new Port(port.node, !port.isLoopback, port.number, port.isTcp))
+                ? Reason.OTHER_INTERFACE
+                : Reason.NO_LISTENER;
+    }
+
+    private List<String> listeners(Object target, List<Node> nodes) {
+        return nodes.stream()
+                .filter(node ->
+                        switch (target) {
+                            case Port port ->
+                                    node != port.node
+                                            && served.contains(
+                                                    new Port(node, false, port.number, port.isTcp));
+                            case Foreign(var address, var isTcp) ->
+                                    served.contains(new Port(node, false, address.port(), isTcp));
+                            default -> false;
+                        })
+                .map(node -> node.id().name())
+                .toList();
+    }
+}

@@ -1,0 +1,21 @@
+package io.faultline.supervisor;
+
+/// Receives what one native process does that shows whether it has crashed, from its start or its
+/// last `execve` until its end or its next `execve`.
+public interface ProcessObserver {
+
+    /// The observer of a child that the process has forked.
+    ProcessObserver forked();
+
+    /// One write to descriptor 1 or 2, wherever that leads.
+    void wrote(byte[] text, boolean isError);
+
+    /// The process has created a TCP socket.
+    void openedSocket();
+
+    /// The process has called `exit`.
+    void exited(int code);
+
+    /// A signal has ended the process. The end of its host does not count.
+    void killed(int signal);
+}

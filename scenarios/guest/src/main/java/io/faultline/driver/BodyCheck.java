@@ -1,0 +1,99 @@
+package io.faultline.driver;
+
+import com.jayway.jsonpath.JsonPath;
+import com.jayway.jsonpath.JsonPathException;
+
+import io.faultline.driver.RequestException.Cause;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Decides whether a response with a successful status is a success, by its body. If it is not, the
+/// outcome of the request is unknown.
+final class BodyCheck {
+
+    private static final List<String> WRITES =
+            List.of("write", "append", "transfer", "transaction");
+
+    /// The first successful body of each kind of write; looked up, never iterated.
+    private final Map<String, String> usual = new HashMap<>();
+
+    /// @param account the request and its status
+    void require(String account, String body, DriverArguments request) throws RequestException {
+        var condition = request.optional("ok");
+        if (condition.isPresent()) {
+            if (!selectsValue(condition.get(), body, isWrite(request))) {
+                throw failure(
+                        "%s, but %s selects nothing in %s"
+                                .formatted(account, condition.get(), RequestException.quote(body)));
+            }
+            return;
+        }
+        var operation = request.text("operation");
+        if (isWrite(request)
+                ? isErrorOfWrite(operation, body, request)
+                : isWholeList(request) && ErrorBody.isErrorOfRead(body)) {
+            throw failure(
+                    "%s with an error in its body, %s%s"
+                            .formatted(
+                                    account,
+                                    RequestException.quote(body),
+                                    RunPhase.current() == RunPhase.WARMUP
+                                            ? "; if that means success, give '"
+                                                    + operation
+                                                    + "' a JSONPath under ok"
+                                            : ""));
+        }
+    }
+
+    /// A look-up, or a page beyond the last, may report with an error that it has found nothing.
+    private static boolean isWholeList(DriverArguments request) {
+        return List.of("list", "copy").contains(request.text("operation"))
+                && request.optional("pageParameter").isEmpty();
+    }
+
+    private boolean isErrorOfWrite(String operation, String body, DriverArguments request) {
+        if (ErrorBody.isErrorOfWrite(
+                body, request.optional("json").or(() -> request.optional("body")).orElse(""))) {
+            return true;
+        }
+        var first = usual.computeIfAbsent(operation, _ -> body);
+        return ErrorBody.hasErrorCode(body) && !ErrorBody.hasErrorCode(first)
+                || isMarkup(body) && !isMarkup(first);
+    }
+
+    private static boolean isMarkup(String body) {
+        return body.stripLeading().startsWith("<");
+    }
+
+    /// `$` accepts every body, even one that is empty or not JSON.
+    private static boolean selectsValue(String path, String body, boolean isWrite) {
+        if ("$".equals(path)) {
+            return true;
+        }
+        try {
+            Object selected = JsonPath.parse(body).read(path);
+            // A read succeeds if the array that the path names is empty.
+            return isValue(selected)
+                    || !isWrite && selected instanceof List<?> && JsonPath.isPathDefinite(path);
+        } catch (JsonPathException | IllegalArgumentException _) {
+            return false;
+        }
+    }
+
+    private static boolean isValue(Object selected) {
+        return selected != null
+                && !Boolean.FALSE.equals(selected)
+                && !(selected instanceof List<?> matches
+                        && matches.stream().noneMatch(BodyCheck::isValue));
+    }
+
+    private static RequestException failure(String message) {
+        return new RequestException(Cause.UNAVAILABLE, message, false);
+    }
+
+    private static boolean isWrite(DriverArguments request) {
+        return WRITES.contains(request.text("operation"));
+    }
+}

@@ -1,0 +1,156 @@
+package io.faultline.driver;
+
+import java.io.StringReader;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import javax.xml.stream.XMLInputFactory;
+import javax.xml.stream.XMLStreamConstants;
+import javax.xml.stream.XMLStreamException;
+
+/// Recognises a response body that reports an error although its status means success, as in
+/// GraphQL, JSON-RPC, SOAP and many informal conventions.
+final class ErrorBody {
+
+    /// Every error has one of these words, so most bodies need not be parsed.
+    private static final Pattern HINT =
+            Pattern.compile(
+                    "(?i)err|fail|fault|fatal|exception|false|code\"|\"status\"|\"ok\"|\"success\"");
+
+    private static final Pattern TEXT =
+            Pattern.compile("(?i)\"?(err(or)?|fail(ed|ure)?|fatal|exception)\\b");
+
+    /// Field names are compared in lower case, without `_` and `-`.
+    private static final Set<String> ERRORS =
+            Set.of(
+                    "error",
+                    "errors",
+                    "usererrors",
+                    "err",
+                    "errno",
+                    "errcode",
+                    "errorcode",
+                    "exception",
+                    "fault");
+
+    private static final Set<String> MESSAGES = Set.of("errormessage", "errormsg", "errmsg");
+    private static final Set<String> FLAGS = Set.of("ok", "success", "succeeded", "acknowledged");
+    private static final Set<String> STATES = Set.of("status", "result", "outcome");
+    private static final Set<String> FAILED = Set.of("error", "fail", "failed", "failure");
+    private static final Set<String> FINE = Set.of("", "0", "ok", "success", "none", "false");
+    private static final Set<String> CODES = Set.of("code", "status", "statuscode");
+    private static final int LOWEST_STATUS = 400;
+    private static final int HIGHEST_STATUS = 599;
+
+    /// The depth of `Envelope/Body/Fault` in SOAP. XML-RPC has `methodResponse/fault`.
+    private static final int FAULT_DEPTH = 3;
+
+    private ErrorBody() {}
+
+    /// Whether the response to a read reports an error. Only its top level counts, because the rest
+    /// is the user's data.
+    static boolean isErrorOfRead(String body) {
+        return HINT.matcher(body).find() && hasError(ResponseShape.fields(body), "");
+    }
+
+    /// Whether the response to a write reports an error.
+    ///
+    /// @param request the content of the request; a field that the response repeats is data
+    static boolean isErrorOfWrite(String body, String request) {
+        if (!HINT.matcher(body).find()) {
+            return false;
+        }
+        var text = body.strip();
+        if (text.startsWith("<")) {
+            return isXmlFault(text);
+        }
+        return switch (ResponseShape.parse(text).orElse(text)) {
+            case Map<?, ?> fields -> isError(fields, request);
+            case List<?> batch ->
+                    batch.stream()
+                            .anyMatch(it ->
+                                    it instanceof Map<?, ?> fields && isError(fields, request));
+            default -> TEXT.matcher(text).lookingAt();
+        };
+    }
+
+    /// Whether it has a field such as `"code": 500`. That may also be a field of the stored item.
+    static boolean hasErrorCode(String body) {
+        return HINT.matcher(body).find()
+                && ResponseShape.fields(body).entrySet().stream()
+                        .anyMatch(it ->
+                                CODES.contains(name(it.getKey()))
+                                        && it.getValue() instanceof Integer code
+                                        && (code < 0
+                                                || code >= LOWEST_STATUS
+                                                        && code <= HIGHEST_STATUS));
+    }
+
+    private static boolean isError(Map<?, ?> fields, String request) {
+        // GraphQL nests the result of each mutation in "data".
+        var results =
+                fields.get("data") instanceof Map<?, ?> data
+                        ? data.values().stream()
+                        : Stream.empty();
+        return hasError(fields, request)
+                || Boolean.FALSE.equals(fields.get("result"))
+                || results.anyMatch(it ->
+                        Boolean.FALSE.equals(it) && request.contains("mutation")
+                                || it instanceof Map<?, ?> result
+                                        && request.contains("mutation")
+                                        && hasError(result, request));
+    }
+
+    private static boolean hasError(Map<?, ?> fields, String request) {
+        return fields.entrySet().stream()
+                .filter(it -> it.getValue() != null && !request.contains("\"" + it.getKey() + "\""))
+                .anyMatch(it -> isError(name(it.getKey()), it.getValue()));
+    }
+
+    private static boolean isError(String name, Object value) {
+        var text =
+                value instanceof Map<?, ?> || value instanceof List<?>
+                        ? ""
+                        : value.toString().toLowerCase(Locale.ROOT);
+        boolean hasContent =
+                value instanceof Map<?, ?> map && !map.isEmpty()
+                        || value instanceof List<?> list && !list.isEmpty()
+                        || !FINE.contains(text);
+        return (ERRORS.contains(name) || MESSAGES.contains(name)) && hasContent
+                || FLAGS.contains(name) && ("false".equals(text) || "0".equals(text))
+                || STATES.contains(name) && FAILED.contains(text)
+                || "typename".equals(name) && text.endsWith("error");
+    }
+
+    private static String name(Object key) {
+        return key.toString().toLowerCase(Locale.ROOT).replace("_", "").replace("-", "");
+    }
+
+    private static boolean isXmlFault(String text) {
+        var factory = XMLInputFactory.newDefaultFactory();
+        factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
+        try {
+            var xml = factory.createXMLStreamReader(new StringReader(text));
+            for (int depth = 0; xml.hasNext(); ) {
+                int event = xml.next();
+                if (event == XMLStreamConstants.END_ELEMENT) {
+                    depth--;
+                } else if (event == XMLStreamConstants.START_ELEMENT) {
+                    depth++;
+                    var name = name(xml.getLocalName());
+                    if (depth == 1 && "error".equals(name)
+                            || depth <= FAULT_DEPTH && "fault".equals(name)) {
+                        return true;
+                    }
+                }
+            }
+            return false;
+        } catch (XMLStreamException _) {
+            return false; // Most HTML is not XML.
+        }
+    }
+}

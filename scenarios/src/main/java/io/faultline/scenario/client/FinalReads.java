@@ -1,0 +1,91 @@
+package io.faultline.scenario.client;
+
+import io.faultline.model.history.Operation;
+import io.faultline.report.invariant.history.ClientCall;
+import io.faultline.report.invariant.history.ClientHistory;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/// The lists that one server returned to one client, beside the client's acknowledged writes. They
+/// show whether a write that one list lacks was only late.
+///
+/// @param lists the answered ones, in order; not empty
+/// @param writes the acknowledged ones, in order of invocation
+public record FinalReads(List<ClientCall> lists, List<ClientCall> writes) {
+
+    /// A write that a list lacked, and that a later one has.
+    ///
+    /// @param list the first list that has it
+    public record Arrival(ClientCall write, ClientCall list) {}
+
+    /// Those of each declared client and server.
+    public static List<FinalReads> in(ClientHistory history, Clients clients) {
+        var answered =
+                history.calls().stream()
+                        .filter(it ->
+                                it.status() == ClientCall.Status.OK
+                                        && clients.names().contains(it.client()))
+                        .toList();
+        return answered.stream()
+                .filter(it -> it.kind() == Operation.LIST)
+                .collect(
+                        Collectors.groupingBy(
+                                it -> List.of(it.client(), it.server()),
+                                LinkedHashMap::new,
+                                Collectors.toList()))
+                .values()
+                .stream()
+                .map(lists ->
+                        new FinalReads(
+                                lists,
+                                answered.stream()
+                                        .filter(it ->
+                                                it.kind() == Operation.ADD
+                                                        && it.client()
+                                                                .equals(lists.getFirst().client()))
+                                        .toList()))
+                .toList();
+    }
+
+    /// The writes that the last list lacks.
+    public List<ClientCall> missing() {
+        return missingIn(lists.getLast());
+    }
+
+    private List<ClientCall> missingIn(ClientCall list) {
+        var items = Set.copyOf(list.items());
+        return writes.stream()
+                .filter(it ->
+                        it.end().orElseThrow() < list.begin()
+                                && it.written().filter(items::contains).isEmpty())
+                .toList();
+    }
+
+    /// In order of arrival.
+    public List<Arrival> arrivals() {
+        var arrivals = new ArrayList<Arrival>();
+        for (int i = 1; i < lists.size(); i++) {
+            var list = lists.get(i);
+            var items = Set.copyOf(list.items());
+            missingIn(lists.get(i - 1)).stream()
+                    .filter(it -> it.written().filter(items::contains).isPresent())
+                    .forEach(write -> arrivals.add(new Arrival(write, list)));
+        }
+        return arrivals;
+    }
+
+    /// Whether a missing write had been stored, so that it cannot be late. The client has seen its
+    /// first write during the warm-up.
+    public boolean hasLostStoredWrite() {
+        var missing = missing();
+        var seen = lists.stream().flatMap(it -> it.items().stream()).collect(Collectors.toSet());
+        return missing.stream()
+                .anyMatch(it ->
+                        it.equals(writes.getFirst())
+                                || it.written().filter(seen::contains).isPresent());
+    }
+}

@@ -1,0 +1,96 @@
+package io.faultline.scenario.execution;
+
+import io.faultline.kernel.Outcome;
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Simulation;
+import io.faultline.model.Kind;
+import io.faultline.model.World;
+import io.faultline.model.history.RequestLog;
+import io.faultline.report.invariant.history.ClientHistory;
+import io.faultline.report.invariant.history.HistoryCheck;
+import io.faultline.scenario.Judge;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.client.Clients;
+import io.faultline.scenario.client.FinalReads;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Function;
+
+/// Extends a run beyond its verify phase while acknowledged writes are missing that may only be
+/// late. The declared clients repeat their final reads meanwhile.
+///
+/// @param scenario with the actual warm-up
+record Settling(Scenario scenario, Simulation simulation, World world) {
+
+    /// The clients read this often in a verify phase.
+    private static final int READS = 4;
+
+    /// Runs until no write is missing or `clients.settleWithin` has passed.
+    ///
+    /// @param verified how the verify phase ended
+    /// @param runUntil advances the simulation to a time
+    Outcome run(Outcome verified, Function<SimTime, Outcome> runUntil) {
+        var clients = scenario.clients().orElseThrow();
+        if (!isComplete(verified)
+                || !checksLists() && !checksCopies()
+                || clients.longestSettling(true).isZero()) {
+            return verified;
+        }
+        var history = history();
+        boolean isDeferred =
+                history.requests().defersWrites()
+                        || FinalReads.in(history, clients).stream()
+                                .anyMatch(it -> !it.arrivals().isEmpty());
+        var deadline = verified.clock().plus(clients.longestSettling(isDeferred));
+        var period = scenario.phases().verify().dividedBy(READS);
+        var outcome = verified;
+        while (isComplete(outcome)
+                && outcome.clock().isBefore(deadline)
+                && mayBeLate(history, clients)) {
+            outcome =
+                    runUntil.apply(
+                            Collections.min(
+                                    List.of(
+                                            deadline,
+                                            outcome.clock()
+                                                    .plus(
+                                                            Collections.max(
+                                                                    List.of(
+                                                                            period,
+                                                                            Clients.STEP))))));
+            history = history();
+        }
+        return outcome;
+    }
+
+    private static boolean isComplete(Outcome outcome) {
+        return outcome.ending() == Outcome.Ending.END_TIME;
+    }
+
+    private ClientHistory history() {
+        return ClientHistory.of(
+                simulation.trace(), Judge.servers(scenario), RequestLog.of(world).requests());
+    }
+
+    private boolean checksLists() {
+        return isExpected(HistoryCheck.AT_LEAST_ONCE) || isExpected(HistoryCheck.EXACTLY_ONCE);
+    }
+
+    private boolean checksCopies() {
+        return isExpected(HistoryCheck.CONVERGENCE);
+    }
+
+    private boolean isExpected(HistoryCheck check) {
+        return scenario.expect().always().contains(Kind.name(check));
+    }
+
+    private boolean mayBeLate(ClientHistory history, Clients clients) {
+        var reads = FinalReads.in(history, clients);
+        if (reads.stream().anyMatch(FinalReads::hasLostStoredWrite)) {
+            return false;
+        }
+        return checksLists() && reads.stream().anyMatch(it -> !it.missing().isEmpty())
+                || checksCopies() && !HistoryCheck.CONVERGENCE.check(history).anomalies().isEmpty();
+    }
+}

@@ -1,0 +1,111 @@
+package io.faultline.scenario.judge;
+
+import io.faultline.kernel.Trace;
+import io.faultline.model.observation.ProgramObserved.AssertionFailed;
+import io.faultline.model.observation.ProgramObserved.FatalSignal;
+import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.model.observation.ProgramObserved.ProgramStarted;
+import io.faultline.model.observation.ProgramObserved.UncaughtException;
+import io.faultline.report.program.LogLevel;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Follows a trace, and finds the error with which a program exits among its last output.
+final class ExitCauses {
+
+    /// The line that begins an exception in Java, JavaScript or Python, or a panic in Go.
+    static final Pattern EXCEPTION =
+            Pattern.compile(
+                    "(Exception in thread|Caused by:|panic:|fatal error:)"
+                            + " .*|[\\w.$]*(Exception|Error)( \\[\\w+])?(:.*)?");
+
+    private static final int KEPT = 200;
+
+    /// An error that was printed longer before an exit is not taken for its cause.
+    private static final Duration RECENT = Duration.ofSeconds(10);
+
+    /// @param error the exception, signal or error message
+    /// @param lastLine the last line that is no stack frame, unless it adds nothing to the error
+    /// @param crash the trace entry of the uncaught exception or failed assertion, if there was one
+    record Cause(Optional<String> error, Optional<String> lastLine, Optional<Trace.Entry> crash) {}
+
+    /// The latest lines and crashes of each host since its start; looked up, never iterated.
+    private final Map<String, Deque<Trace.Entry>> recent = new HashMap<>();
+
+    void read(Trace.Entry entry) {
+        switch (entry.what()) {
+            case ProgramStarted _ -> recent.remove(entry.actor());
+            case Printed(var line, _) when isSentence(line) -> keep(entry);
+            case UncaughtException _, AssertionFailed _, FatalSignal _ -> keep(entry);
+            default -> {}
+        }
+    }
+
+    private void keep(Trace.Entry entry) {
+        var entries = recent.computeIfAbsent(entry.actor(), _ -> new ArrayDeque<>());
+        entries.addFirst(entry);
+        if (entries.size() > KEPT) {
+            entries.removeLast();
+        }
+    }
+
+    static boolean isSentence(String line) {
+        return !line.isBlank() && !Character.isWhitespace(line.charAt(0));
+    }
+
+    /// The cause of an exit, once all entries before it have been read.
+    Cause of(Trace.Entry exit) {
+        var all = List.copyOf(recent.getOrDefault(exit.actor(), new ArrayDeque<>()));
+        var latest =
+                all.stream()
+                        .filter(it -> exit.time().since(it.time()).compareTo(RECENT) <= 0)
+                        .toList();
+        var crash =
+                latest.stream()
+                        .filter(it ->
+                                it.what() instanceof UncaughtException
+                                        || it.what() instanceof AssertionFailed)
+                        .findFirst();
+        var error =
+                latest.stream()
+                        .flatMap(it -> exception(it).stream())
+                        .findFirst()
+                        .or(() -> lines(latest).filter(LogLevel::isError).findFirst());
+        // A runtime ends its crash report with a footer, such as its version.
+        boolean endsWithCrash = !all.isEmpty() && !(all.getFirst().what() instanceof Printed);
+        return new Cause(
+                error,
+                lines(all)
+                        .findFirst()
+                        .filter(it ->
+                                !error.equals(Optional.of(it))
+                                        && (!endsWithCrash
+                                                || all.getFirst().what() instanceof FatalSignal)),
+                crash);
+    }
+
+    private static Stream<String> lines(List<Trace.Entry> entries) {
+        return entries.stream()
+                .filter(it -> it.what() instanceof Printed)
+                .map(it -> ((Printed) it.what()).line());
+    }
+
+    private static Optional<String> exception(Trace.Entry entry) {
+        return switch (entry.what()) {
+            case UncaughtException it -> Optional.of(it.exception());
+            case AssertionFailed it -> Optional.of(it.exception());
+            case FatalSignal it -> Optional.of(it.executable() + " crashed with " + it.signal());
+            default ->
+                    Optional.of(((Printed) entry.what()).line())
+                            .filter(EXCEPTION.asMatchPredicate());
+        };
+    }
+}

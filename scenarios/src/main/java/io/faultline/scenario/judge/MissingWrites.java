@@ -1,0 +1,197 @@
+package io.faultline.scenario.judge;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.model.Kind;
+import io.faultline.model.observation.Observed.FaultHealed;
+import io.faultline.model.observation.Observed.FaultInjected;
+import io.faultline.model.observation.Observed.FaultTookEffect;
+import io.faultline.report.invariant.history.ClientCall;
+import io.faultline.report.invariant.history.HistoryCheck;
+import io.faultline.report.text.Quantity;
+import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckId;
+import io.faultline.report.verdict.CheckKind;
+import io.faultline.report.verdict.Concern;
+import io.faultline.report.verdict.Judgement;
+import io.faultline.report.verdict.Note;
+import io.faultline.scenario.client.FinalReads;
+import io.faultline.scenario.client.FinalReads.Arrival;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Refines the result of a delivery check by the repeated final reads of declared clients: it says
+/// whether writes were late, stuck or lost.
+final class MissingWrites {
+
+    private static final Set<CheckId> CHECKS =
+            Stream.of(HistoryCheck.AT_LEAST_ONCE, HistoryCheck.EXACTLY_ONCE)
+                    .map(it -> CheckKind.INVARIANT.of(Kind.name(it)))
+                    .collect(Collectors.toSet());
+
+    private final FinishedRun run;
+    private final List<FinalReads> reads;
+
+    MissingWrites(FinishedRun run) {
+        this.run = run;
+        reads =
+                run.scenario()
+                        .clients()
+                        .map(it -> FinalReads.in(run.clients(), it))
+                        .orElse(List.of());
+    }
+
+    Judgement refine(Judgement result) {
+        if (!CHECKS.contains(result.check())) {
+            return result;
+        }
+        if (result.answer() == Answer.HELD) {
+            return late().map(it -> result.withFinding(result.finding() + "; " + it))
+                    .orElse(result);
+        }
+        return behind(result).map(lacking -> ofLoss(result, lacking)).orElse(result);
+    }
+
+    /// The setting that gives writes more time, unless the loss is certain or the result names it.
+    Optional<Note> remedy(List<Judgement> results) {
+        return results.stream()
+                .filter(it -> CHECKS.contains(it.check()))
+                .flatMap(it -> behind(it).stream())
+                .filter(it ->
+                        !it.hasLostStoredWrite()
+                                && isOverHttp(it)
+                                && run.settling().isZero()
+                                && !isStuck(it))
+                .findFirst()
+                .map(_ ->
+                        new Note(
+                                "final read",
+                                "the missing writes count as lost; if the service stores writes in"
+                                        + " the background, set clients.settleWithin to wait for"
+                                        + " them"));
+    }
+
+    /// The reads whose last list lacks the writes that a violation is about.
+    private Optional<FinalReads> behind(Judgement result) {
+        return result.anomaly()
+                .filter(_ -> result.answer() == Answer.VIOLATED)
+                .flatMap(anomaly ->
+                        reads.stream()
+                                .filter(it ->
+                                        it.lists()
+                                                .getLast()
+                                                .end()
+                                                .equals(Optional.of(anomaly.entry())))
+                                .filter(it ->
+                                        it.missing().stream()
+                                                .anyMatch(write ->
+                                                        anomaly.calls().contains(write.begin())))
+                                .findFirst());
+    }
+
+    private Judgement ofLoss(Judgement result, FinalReads lacking) {
+        if (lacking.hasLostStoredWrite()) {
+            return result.withFinding(result.finding() + cap(lacking));
+        }
+        if (reads.stream().allMatch(it -> it.missing().isEmpty() || isStillArriving(it))
+                && !hasDuplicates(result)) {
+            return new Judgement(
+                    result.check(),
+                    Concern.COMPLETION,
+                    Answer.INCONCLUSIVE,
+                    result.finding()
+                            + "; but writes were still arriving, so these may only be late; raise"
+                            + " clients.settleWithin",
+                    result.witness());
+        }
+        var waited = Quantity.time(run.scenario().phases().verify().toNanos());
+        if (isStuck(lacking)) {
+            return result.withFinding(
+                    result.finding()
+                            + "; the service is stuck: no write since the last fault has arrived in %s of final reads (clients.settleWithin extends them)"
+                                    .formatted(waited));
+        }
+        return result.withFinding(
+                result.finding()
+                        + cap(lacking)
+                        + (run.settling().isZero()
+                                ? ""
+                                : "; lost: still absent after %s of final reads (clients.settleWithin extends them)"
+                                        .formatted(waited)));
+    }
+
+    private Optional<String> late() {
+        var arrivals = reads.stream().flatMap(it -> it.arrivals().stream()).toList();
+        return arrivals.stream()
+                .map(it -> end(it.list()).since(end(it.write())))
+                .max(Comparator.naturalOrder())
+                .map(longest ->
+                        "%s arrived late, up to %s after the acknowledgement"
+                                .formatted(
+                                        Quantity.count(
+                                                arrivals.stream()
+                                                        .map(Arrival::write)
+                                                        .distinct()
+                                                        .count(),
+                                                "write"),
+                                        Quantity.time(longest.toNanos())));
+    }
+
+    /// Whether a write arrived in the second half of the final reads.
+    private boolean isStillArriving(FinalReads lacking) {
+        long middle =
+                (end(lacking.lists().getFirst()).nanos() + end(lacking.lists().getLast()).nanos())
+                        / 2;
+        return !lacking.hasLostStoredWrite()
+                && lacking.arrivals().stream().anyMatch(it -> end(it.list()).nanos() > middle);
+    }
+
+    private boolean hasDuplicates(Judgement result) {
+        return result.check().key().equals(Kind.name(HistoryCheck.EXACTLY_ONCE))
+                && !HistoryCheck.AT_MOST_ONCE.check(run.clients()).anomalies().isEmpty();
+    }
+
+    /// Whether all writes are missing that were made after the last fault, and there are some.
+    private boolean isStuck(FinalReads lacking) {
+        int lastFault = -1;
+        for (var entry : run.trace().only(FaultInjected.class, FaultHealed.class)) {
+            lastFault = entry.index();
+        }
+        int since = lastFault;
+        var later =
+                lacking.writes().stream()
+                        .filter(it ->
+                                it.begin() > since
+                                        && it.end().orElseThrow()
+                                                < lacking.lists().getLast().begin())
+                        .toList();
+        return since >= 0 && !later.isEmpty() && Set.copyOf(lacking.missing()).containsAll(later);
+    }
+
+    /// Without a fault, an incomplete response is more likely than a loss.
+    private String cap(FinalReads lacking) {
+        int size = lacking.lists().getLast().items().size();
+        return !run.trace().has(FaultTookEffect.class) && isOverHttp(lacking) && size > 1
+                ? "; no fault took effect, so check whether the list is capped: it has %s ids"
+                        .formatted(Quantity.count(size))
+                : "";
+    }
+
+    private boolean isOverHttp(FinalReads lacking) {
+        return run.scenario()
+                .clients()
+                .orElseThrow()
+                .clients()
+                .get(lacking.lists().getFirst().client())
+                .http()
+                .isPresent();
+    }
+
+    private SimTime end(ClientCall call) {
+        return run.trace().get(call.end().orElseThrow()).time();
+    }
+}

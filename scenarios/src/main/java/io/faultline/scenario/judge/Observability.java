@@ -1,0 +1,208 @@
+package io.faultline.scenario.judge;
+
+import io.faultline.kernel.Annotation;
+import io.faultline.kernel.Trace;
+import io.faultline.model.Kind;
+import io.faultline.model.observation.ProgramObserved.AssertionFailed;
+import io.faultline.model.observation.ProgramObserved.ThreadDeadlock;
+import io.faultline.model.observation.ProgramObserved.UncaughtException;
+import io.faultline.model.runtime.crash.Executables;
+import io.faultline.scenario.Programs;
+import io.faultline.scenario.format.Literal;
+import io.faultline.scenario.program.ProgramSettings;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+/// Tells whether the absence of an event from a run of programs proves that it did not happen, by
+/// the [HostKind] of each host. A check that needs an event is inconclusive otherwise.
+final class Observability {
+
+    private static final int LISTED = 4;
+
+    private final Programs programs;
+    private final Trace trace;
+    private final boolean hasActors;
+
+    /// By host; looked up, never iterated.
+    private final Map<String, Executables> executables = new HashMap<>();
+
+    private Observability(Programs programs, FinishedRun run) {
+        this.programs = programs;
+        trace = run.trace();
+        hasActors = !run.scenario().protocol().actors().isEmpty();
+        Annotation.in(trace, Executables.class)
+                .forEach(it -> executables.merge(it.entry().actor(), it.value(), Executables::and));
+    }
+
+    /// Empty for a model, whose actors record everything that they do.
+    static Optional<Observability> of(FinishedRun run) {
+        return run.scenario().system() instanceof Programs programs
+                ? Optional.of(new Observability(programs, run))
+                : Optional.empty();
+    }
+
+    /// Why an event may have happened without being recorded, with a remedy; empty if it cannot.
+    ///
+    /// @param host the only host that matters; empty for all
+    Optional<String> gap(Class<?> event, Optional<String> host) {
+        if (HostKind.recording(event).isEmpty()) {
+            return Optional.of("%s is not recorded for programs".formatted(Kind.name(event)))
+                    .filter(_ -> !hasActors);
+        }
+        var blind = blindHosts(event, host);
+        if (!blind.isEmpty()) {
+            return Optional.of(
+                    isOfJavaOnly(event)
+                            ? "%s is detected only in Java programs, so not in %s"
+                                    .formatted(Kind.name(event), listed(blind))
+                            : "%s is detected only in Java, Node.js, Python and Go, so not in %s; unplanned-exit applies to any program"
+                                    .formatted(Kind.name(event), described(blind)));
+        }
+        return event == AssertionFailed.class ? assertionGap(relevant(host)) : Optional.empty();
+    }
+
+    /// The checks of `never: [anything]` that did not cover every host.
+    List<String> notLookedFor() {
+        var parts = new ArrayList<String>();
+        var exceptions = blindHosts(UncaughtException.class, Optional.empty());
+        if (!exceptions.isEmpty()) {
+            parts.add("exceptions and failed assertions in " + described(exceptions));
+        }
+        var disabled = withoutAssertions(relevant(Optional.empty()));
+        if (!disabled.isEmpty()) {
+            parts.add("the disabled assert statements of " + listed(disabled));
+        }
+        withoutThreads().ifPresent(hosts -> parts.add("deadlocks and stuck threads in " + hosts));
+        parts.add("the diagnoses of models, such as metastable");
+        return parts;
+    }
+
+    /// The hosts whose deadlocks and hangs are not detected, if there are any.
+    Optional<String> withoutThreads() {
+        return Optional.of(blindHosts(ThreadDeadlock.class, Optional.empty()))
+                .filter(it -> !it.isEmpty())
+                .map(Observability::listed);
+    }
+
+    /// Whether a host runs a command, whose code is not searched for SDK assertions.
+    boolean hasCommands() {
+        return programs.hosts().stream().anyMatch(it -> programs.whole(it).command().isPresent());
+    }
+
+    private static boolean isOfJavaOnly(Class<?> event) {
+        return HostKind.recording(event).equals(Set.of(HostKind.JAVA));
+    }
+
+    private List<String> blindHosts(Class<?> event, Optional<String> host) {
+        return relevant(host).stream()
+                .filter(it -> !HostKind.recording(event).containsAll(kinds(it)))
+                .toList();
+    }
+
+    /// Expectations concern the user's own programs, unless there are only servers.
+    private List<String> relevant(Optional<String> host) {
+        if (host.isPresent()) {
+            return programs.hosts(host.get());
+        }
+        var own =
+                programs.hosts().stream()
+                        .filter(it -> !kinds(it).contains(HostKind.SERVER))
+                        .toList();
+        return own.isEmpty() ? programs.hosts() : own;
+    }
+
+    /// A command may run processes of several kinds.
+    private Set<HostKind> kinds(String host) {
+        var settings = programs.whole(host);
+        if (settings.command().isEmpty()) {
+            return Set.of(settings.isNative() ? HostKind.SERVER : HostKind.JAVA);
+        }
+        var ran = executables.getOrDefault(host, Executables.NONE);
+        return ran.runtimes().isEmpty() || !ran.unrecognised().isEmpty()
+                ? Set.of(HostKind.OTHER_COMMAND)
+                : ran.runtimes().stream().map(HostKind::of).collect(Collectors.toSet());
+    }
+
+    private Optional<String> assertionGap(List<String> hosts) {
+        var disabled = withoutAssertions(hosts);
+        var java =
+                hosts.stream()
+                        .filter(it ->
+                                kinds(it).contains(HostKind.JAVA) && programs.service(it).isEmpty())
+                        .toList();
+        // Enabling them in some Java programs selects the code to check.
+        if (!java.isEmpty() && disabled.containsAll(java)
+                || hosts.stream().allMatch(this::isJavaService)
+                        && !programs.hasAssertionsEnabled()) {
+            return Optional.of(
+                    "assert statements are disabled; set programs.enableAssertions: true");
+        }
+        var optimised = disabled.stream().filter(it -> !java.contains(it)).toList();
+        if (!optimised.isEmpty()) {
+            return Optional.of(
+                    "assert statements are disabled in %s; remove -O and PYTHONOPTIMIZE"
+                            .formatted(listed(optimised)));
+        }
+        return StreamSupport.stream(trace.only(UncaughtException.class).spliterator(), false)
+                .filter(it -> hosts.contains(it.actor()) && kinds(it.actor()).contains(HostKind.GO))
+                .findFirst()
+                .map(it ->
+                        "Go has no assert statement, and %s panicked at %s; forbid uncaught-exception too"
+                                .formatted(it.actor(), it.time()));
+    }
+
+    private boolean isJavaService(String host) {
+        return kinds(host).contains(HostKind.JAVA) && programs.service(host).isPresent();
+    }
+
+    private List<String> withoutAssertions(List<String> hosts) {
+        return hosts.stream()
+                .filter(it -> programs.service(it).isEmpty())
+                .filter(it ->
+                        kinds(it).contains(HostKind.JAVA)
+                                ? !programs.launch(it).options().assertions().enablesAny()
+                                : kinds(it).contains(HostKind.PYTHON)
+                                        && isOptimised(programs.whole(it)))
+                .toList();
+    }
+
+    private static boolean isOptimised(ProgramSettings settings) {
+        var level =
+                Optional.ofNullable(settings.environment().get("PYTHONOPTIMIZE"))
+                        .map(Literal::text);
+        return level.filter(it -> !it.isEmpty() && !"0".equals(it)).isPresent()
+                || settings.command().orElseThrow().stream()
+                        .flatMap(it -> Stream.of(it.text().split(" ")))
+                        .anyMatch(Set.of("-O", "-OO")::contains);
+    }
+
+    /// Hosts, each with the executables that were not recognised.
+    private String described(List<String> hosts) {
+        return listed(
+                hosts.stream()
+                        .map(host -> {
+                            var names =
+                                    executables.getOrDefault(host, Executables.NONE).unrecognised();
+                            return names.isEmpty()
+                                    ? host
+                                    : "%s (%s)".formatted(host, String.join(", ", names));
+                        })
+                        .toList());
+    }
+
+    static String listed(List<String> hosts) {
+        return hosts.size() <= LISTED
+                ? String.join(", ", hosts)
+                : "%s and %s more"
+                        .formatted(
+                                String.join(", ", hosts.subList(0, LISTED)), hosts.size() - LISTED);
+    }
+}

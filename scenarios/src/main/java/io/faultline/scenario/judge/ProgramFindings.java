@@ -1,0 +1,131 @@
+package io.faultline.scenario.judge;
+
+import io.faultline.model.observation.ProgramObserved;
+import io.faultline.report.UnexpectedFinding;
+import io.faultline.report.text.Quantity;
+import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckKind;
+import io.faultline.report.verdict.Concern;
+import io.faultline.report.verdict.Judgement;
+import io.faultline.report.verdict.Note;
+import io.faultline.report.verdict.Occurrence;
+import io.faultline.report.verdict.Severity;
+import io.faultline.scenario.Expectations;
+
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Collectors;
+
+/// All [ProgramFinding]s of one kind in a run. They are a check result if the scenario names their
+/// kind under `never` or `sometimes`, and otherwise an unexpected finding. Those that neither of
+/// these shows become notes, so that the summary has every one.
+record ProgramFindings(Occurrence kind, List<ProgramFinding> all, Expectations expect) {
+
+    /// The most that one sentence lists.
+    private static final int LISTED = 20;
+
+    /// Those of each kind.
+    static List<ProgramFindings> in(FinishedRun run) {
+        return run.scenario().system().isBlackBox()
+                ? List.of(
+                        new ProgramFindings(
+                                Occurrence.UNPLANNED_EXIT, UnplannedExits.in(run), run.expect()),
+                        new ProgramFindings(
+                                Occurrence.UNREACHED_ADDRESS,
+                                UnreachedAddresses.in(run),
+                                run.expect()))
+                : List.of();
+    }
+
+    /// Empty for a kind of occurrence that the trace alone shows.
+    static Optional<ProgramFindings> of(Occurrence kind, FinishedRun run) {
+        return kind.kind() == ProgramObserved.class
+                ? in(run).stream().filter(it -> it.kind == kind).findFirst()
+                : Optional.empty();
+    }
+
+    private List<ProgramFinding> problems() {
+        return all.stream().filter(ProgramFinding::isProblem).toList();
+    }
+
+    Judgement never() {
+        var check = CheckKind.NEVER.of(kind.label());
+        var found = problems();
+        if (found.isEmpty()) {
+            return new Judgement(check, Concern.SAFETY, Answer.HELD, "did not occur");
+        }
+        var first = found.getFirst().witness();
+        return new Judgement(
+                        check,
+                        Concern.SAFETY,
+                        Answer.VIOLATED,
+                        sentence(found),
+                        OptionalInt.of(first.index()))
+                .about(List.of(first.actor()));
+    }
+
+    Judgement sometimes() {
+        return kind.sometimes(problems().stream().map(ProgramFinding::witness).findFirst());
+    }
+
+    Optional<UnexpectedFinding> unexpected() {
+        var found = unexpectedOnes();
+        return found.stream()
+                .findFirst()
+                .map(first ->
+                        new UnexpectedFinding(
+                                kind.label(),
+                                Severity.RISK,
+                                first.witness().time(),
+                                first.witness().time(),
+                                sentence(found),
+                                Optional.of(CheckKind.NEVER.of(kind.label())),
+                                "tolerates: [" + kind.label() + "]",
+                                first.witness().index()));
+    }
+
+    private List<ProgramFinding> unexpectedOnes() {
+        return expect.names(kind.label())
+                ? List.of()
+                : problems().stream().filter(it -> !it.isCovered()).toList();
+    }
+
+    Optional<Note> note() {
+        var rest = new LinkedHashSet<>(all);
+        (expect.never().contains(kind.label()) ? problems() : unexpectedOnes())
+                .forEach(rest::remove);
+        return Optional.of(List.copyOf(rest))
+                .filter(it -> !it.isEmpty())
+                .map(it ->
+                        new Note(
+                                kind.label().replace('-', ' '),
+                                Quantity.inMilliseconds(sentence(it))));
+    }
+
+    private static String sentence(List<ProgramFinding> findings) {
+        var groups =
+                findings.stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        ProgramFinding::subject,
+                                        LinkedHashMap::new,
+                                        Collectors.toList()))
+                        .values();
+        return groups.stream()
+                        .limit(LISTED)
+                        .map(same ->
+                                same.getFirst().sentence()
+                                        + (same.size() == 1
+                                                ? ""
+                                                : " ("
+                                                        + Quantity.count(same.size(), "time")
+                                                        + " in total)"))
+                        .collect(Collectors.joining("; "))
+                + (groups.size() > LISTED
+                        ? "; and " + Quantity.count(groups.size() - LISTED) + " more"
+                        : "");
+    }
+}

@@ -1,0 +1,105 @@
+package io.faultline.scenario.judge;
+
+import io.faultline.kernel.Trace;
+import io.faultline.model.observation.ProgramObserved;
+import io.faultline.model.observation.ProgramObserved.FatalSignal;
+import io.faultline.model.observation.ProgramObserved.ProgramExited;
+import io.faultline.model.runtime.RequestedExit;
+import io.faultline.report.text.Printable;
+import io.faultline.scenario.Judge;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/// Finds the exits and fatal signals that no fault asked for. An exit with code 0 counts only for a
+/// server, because any other program may have finished its work.
+final class UnplannedExits {
+
+    private static final int QUOTED = 300;
+
+    private final FinishedRun run;
+    private final ExitCauses causes = new ExitCauses();
+    private final Set<Integer> requested;
+    private final Set<String> servers;
+    private final List<ProgramFinding> found = new ArrayList<>();
+
+    private UnplannedExits(FinishedRun run) {
+        this.run = run;
+        requested = RequestedExit.in(run.trace());
+        servers = Judge.serverNames(run.scenario());
+    }
+
+    /// In order of time.
+    static List<ProgramFinding> in(FinishedRun run) {
+        var trace = run.trace();
+        if (!trace.has(ProgramExited.class) && !trace.has(FatalSignal.class)) {
+            return List.of();
+        }
+        var exits = new UnplannedExits(run);
+        trace.only(ProgramObserved.class).forEach(exits::read);
+        return exits.found;
+    }
+
+    private void read(Trace.Entry entry) {
+        if (entry.what() instanceof FatalSignal(var executable, var signal)) {
+            add(entry, "had a process of %s crash with %s".formatted(executable, signal));
+        } else if (entry.what() instanceof ProgramExited(int code)
+                && isUnplanned(entry, code)
+                && !followsSignal(entry)) {
+            add(entry, "exited with code " + code);
+        }
+        causes.read(entry);
+    }
+
+    private boolean isUnplanned(Trace.Entry exit, int code) {
+        return !requested.contains(exit.index()) && (code != 0 || servers.contains(exit.actor()));
+    }
+
+    private boolean followsSignal(Trace.Entry exit) {
+        if (found.isEmpty()) {
+            return false;
+        }
+        var last = found.getLast().witness();
+        return last.what() instanceof FatalSignal
+                && last.actor().equals(exit.actor())
+                && last.time().equals(exit.time());
+    }
+
+    private void add(Trace.Entry entry, String what) {
+        var cause = causes.of(entry);
+        var detail =
+                cause.error()
+                        .map(it -> ": " + quoted(it))
+                        .or(() ->
+                                cause.lastLine()
+                                        .map(it ->
+                                                ", without an error message; its last line: "
+                                                        + quoted(it)))
+                        .orElse(", without any output");
+        boolean isExpected =
+                run.expect().observed().stream()
+                        .anyMatch(it ->
+                                it.count().orElse(1) > 0
+                                        && it.pattern()
+                                                .matches(entry.what(), entry.actor(), it.by()));
+        boolean isFalseStart =
+                run.falseStart().filter(it -> it.program().equals(entry.actor())).isPresent();
+        if (!isExpected) {
+            found.add(
+                    new ProgramFinding(
+                            entry,
+                            List.of(
+                                    entry.actor(),
+                                    what,
+                                    cause.error().map(it -> it.split(":", 2)[0])),
+                            "at %s: %s %s%s".formatted(entry.time(), entry.actor(), what, detail),
+                            true,
+                            cause.crash().isPresent() || isFalseStart));
+        }
+    }
+
+    private static String quoted(String line) {
+        return Printable.of(line.length() > QUOTED ? line.substring(0, QUOTED) + "…" : line);
+    }
+}

@@ -1,0 +1,94 @@
+package io.faultline.scenario.judge;
+
+import io.faultline.kernel.Trace;
+import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.model.observation.ProgramObserved.ProgramStarted;
+import io.faultline.model.runtime.net.UnreachedAddress;
+import io.faultline.model.runtime.net.UnreachedAddress.Reason;
+import io.faultline.report.text.Printable;
+import io.faultline.scenario.SystemUnderTest;
+import io.faultline.scenario.execution.SimulationOutput;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+/// Describes the names and addresses that the user's programs tried and never reached. The code
+/// that depends on them was not tested.
+public final class UnreachedAddresses {
+
+    /// How soon after an attempt a program reports its failure, if it does so at all.
+    private static final Duration REPORTED_WITHIN = Duration.ofMillis(10);
+
+    private UnreachedAddresses() {}
+
+    /// Clients report their own failures, and the settings of services are Faultline's.
+    private static Stream<UnreachedAddress> ofPrograms(
+            SystemUnderTest system, SimulationOutput output) {
+        return output.unreached().stream()
+                .filter(it ->
+                        system.hosts().contains(it.host()) && system.service(it.host()).isEmpty());
+    }
+
+    /// One sentence for each address, in the order of their first attempts.
+    public static List<String> sentences(SystemUnderTest system, SimulationOutput output) {
+        return ofPrograms(system, output).map(UnreachedAddresses::sentence).toList();
+    }
+
+    static List<ProgramFinding> in(FinishedRun run) {
+        return ofPrograms(run.scenario().system(), run.output())
+                .flatMap(it ->
+                        witness(it, run.trace()).stream()
+                                .map(entry ->
+                                        new ProgramFinding(
+                                                entry,
+                                                it,
+                                                sentence(it),
+                                                it.reason() != Reason.UNAVAILABLE,
+                                                false)))
+                .toList();
+    }
+
+    /// The line with which the program reacts to its first attempt, or else its start.
+    private static Optional<Trace.Entry> witness(UnreachedAddress address, Trace trace) {
+        var last = address.first().plus(REPORTED_WITHIN);
+        for (int i = address.entry(); i < trace.size() && !trace.get(i).time().isAfter(last); i++) {
+            if (trace.get(i).what() instanceof Printed
+                    && trace.get(i).actor().equals(address.host())) {
+                return Optional.of(trace.get(i));
+            }
+        }
+        return StreamSupport.stream(trace.only(ProgramStarted.class).spliterator(), false)
+                .filter(it -> it.actor().equals(address.host()))
+                .findFirst();
+    }
+
+    private static String sentence(UnreachedAddress address) {
+        var why =
+                switch (address.reason()) {
+                    case NO_SUCH_HOST -> "the scenario has no such host";
+                    case NO_LISTENER -> "nothing listened there";
+                    case OTHER_INTERFACE ->
+                            "its server listens on another interface only; bind it to 0.0.0.0";
+                    case UNAVAILABLE -> "it was unavailable at each attempt";
+                };
+        var others =
+                address.reason() == Reason.UNAVAILABLE ? List.<String>of() : address.listeners();
+        return Printable.of(
+                "%s never reached %s (%s%s)"
+                        .formatted(
+                                address.host(),
+                                address.address(),
+                                why,
+                                others.isEmpty()
+                                        ? ""
+                                        : "; %s %s on that port"
+                                                .formatted(
+                                                        Observability.listed(others),
+                                                        others.size() == 1
+                                                                ? "listens"
+                                                                : "listen")));
+    }
+}

@@ -1,0 +1,95 @@
+package io.faultline.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/// A command reports assertions through the files that the Antithesis SDKs use.
+class CommandAssertionsTest {
+
+    private static final String FALLBACK = ">>\"$ANTITHESIS_OUTPUT_DIR/sdk.jsonl\"";
+
+    @TempDir private Path directory;
+
+    @BeforeAll
+    static void needsTheSupervisor() {
+        ServerScenarios.assumeSupervisor();
+    }
+
+    private Run run(String script) throws IOException {
+        Files.writeString(directory.resolve("app.sh"), script);
+        return Run.of(
+                InlineRuns.scenario(
+                        "programs: { app: { command: [sh, app.sh], directory: '%s' } }\n"
+                                + "phases: { chaos: 1s }",
+                        directory),
+                "",
+                "");
+    }
+
+    private static String echo(String type, boolean mustHit, boolean hit, boolean condition) {
+        return "echo '{ \"antithesis_assert\": {\"assert_type\": \"%s\", \"must_hit\": %s, \"hit\": %s, \"condition\": %s, \"message\": \"m\"}}' "
+                .formatted(type, mustHit, hit, condition);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "always, true, true, true, 0",
+        "always, true, true, false, 1",
+        "always, true, false, false, 2",
+        "always, false, false, false, 0",
+        "sometimes, true, true, false, 2",
+        "reachability, true, false, false, 2",
+        "reachability, false, true, false, 1"
+    })
+    void theFallbackFileReportsAndDeclaresAssertions(
+            String type, boolean mustHit, boolean hit, boolean condition, int exitCode)
+            throws IOException {
+        var run = run(echo(type, mustHit, hit, condition) + FALLBACK);
+
+        assertThat(run.result().verdict().exitCode()).as(run::summary).isEqualTo(exitCode);
+    }
+
+    /// The SDK for Go truncates the file, and writes nothing if that fails.
+    @Test
+    void theLocalOutputOfAnSdkCanBeTruncatedAndSynced() throws IOException {
+        var file = " \"$ANTITHESIS_SDK_LOCAL_OUTPUT\"";
+
+        var run =
+                run(
+                        "truncate -s 0"
+                                + file
+                                + " && sync"
+                                + file
+                                + " && "
+                                + echo("always", true, true, false)
+                                + ">"
+                                + file);
+
+        assertThat(run.summary())
+                .startsWith("VIOLATED (SAFETY)  inline: always \"m\", app failed the assertion");
+    }
+
+    @Test
+    void anAssertionThatCannotBeReadMakesTheRunInconclusive() throws IOException {
+        var run =
+                run(
+                        echo("always", true, true, true)
+                                + FALLBACK
+                                + "\n"
+                                + echo("alway", true, true, false)
+                                + FALLBACK);
+
+        assertThat(run.summary())
+                .startsWith("INCONCLUSIVE  inline: app reported an assertion at")
+                .contains("that cannot be read");
+    }
+}

@@ -1,0 +1,138 @@
+package io.faultline.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.report.Result;
+import io.faultline.report.verdict.Answer;
+import io.faultline.scenario.service.ServiceKind;
+
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// A check holds only on the kinds of host on which it can observe a violation.
+class ObservabilityTest {
+
+    private static final String JAVA =
+            "{ main: %s, arguments: [sleep 9000], enableAssertions: true }"
+                    .formatted(ScriptedProgram.class.getName());
+    private static final String IN = ", directory: src/test/resources/crashes }";
+    private static final Map<String, String> HOSTS =
+            Map.of(
+                    "java", JAVA,
+                    "java without -ea", JAVA.replace("true", "false"),
+                    "node", "{ command: [node, -e, 'setTimeout(() => {}, 9000)']" + IN,
+                    "python",
+                            "{ command: [sh, -c, 'python3 -c \"import time; time.sleep(9)\"']" + IN,
+                    "python -O", "{ command: [python3, -O, -c, 'import time; time.sleep(9)']" + IN,
+                    "shell", "{ command: [sleep, 9]" + IN,
+                    "python and another server",
+                            "{ command: [bash, -c, 'python3 -V; echo >/dev/tcp/app/1; sleep 9']"
+                                    + IN,
+                    "server", "{ service: redis, server: { substitute: never } }");
+
+    /// The checks of the table's columns, by the beginnings of their names.
+    private static final List<String> CHECKS =
+            List.of(
+                    "never uncaught-exception",
+                    "never assertion-failed",
+                    "never thread-deadlock",
+                    "never unplanned-exit",
+                    "no thread-stuck",
+                    "no port-closed",
+                    "no quorum-lost",
+                    "no message-delivered");
+
+    @BeforeAll
+    static void needsTheRuntimes() {
+        ServerScenarios.assumeServer(ServiceKind.REDIS);
+        InstalledPrograms.assume("node", "python3");
+    }
+
+    private static Result run(String programs, String expect) {
+        return InlineRuns.run(
+                "programs: { %s }\nphases: { chaos: 1s }\nexpect: { %s }", programs, expect);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "java,                      ✓✓✓✓✓✓??",
+        "java without -ea,          ✓?✓✓✓✓??",
+        "node,                      ✓✓?✓?✓??",
+        "python,                    ✓✓?✓?✓??",
+        "python -O,                 ✓??✓?✓??",
+        "shell,                     ???✓?✓??",
+        "python and another server, ???✓?✓??",
+        "server,                    ???✓?✓??"
+    })
+    void theAbsenceOfAnEventProvesNothingWhereItIsNotRecorded(String host, String marks) {
+        var result =
+                run(
+                        "app: " + HOSTS.get(host),
+                        "never: [uncaught-exception, assertion-failed, thread-deadlock,"
+                                + " unplanned-exit], observed: ["
+                                + Stream.of(
+                                                "thread-stuck",
+                                                "port-closed",
+                                                "quorum-lost",
+                                                "message-delivered")
+                                        .map("{ %s: {}, count: 0 }"::formatted)
+                                        .collect(Collectors.joining(", "))
+                                + "]");
+
+        assertThat(
+                        CHECKS.stream()
+                                .map(it -> "" + InlineRuns.judgement(result, it).answer().mark())
+                                .collect(Collectors.joining()))
+                .isEqualTo(marks);
+    }
+
+    @Test
+    void oneCommandMakesACheckInconclusiveUnlessItNamesAnotherHost() {
+        var result =
+                run(
+                        "app: %s, helper: %s, db: %s"
+                                .formatted(JAVA, HOSTS.get("shell"), HOSTS.get("server")),
+                        "never: [thread-deadlock], observed: [{ thread-deadlock: {}, by: app,"
+                                + " count: 0 }]");
+
+        assertThat(InlineRuns.judgement(result, "never thread-deadlock").finding())
+                .isEqualTo("thread-deadlock is detected only in Java programs, so not in helper");
+        assertThat(InlineRuns.judgement(result, "no thread-deadlock").answer())
+                .isEqualTo(Answer.HELD);
+    }
+
+    @Test
+    void anExpectedEventThatCannotBeRecordedIsNoViolation() {
+        var result =
+                run(
+                        "app: " + HOSTS.get("shell"),
+                        "observed: [{ uncaught-exception: {} }], order: [[{ program-started: {} },"
+                                + " { thread-stuck: {} }]]");
+
+        assertThat(result.verdict().judgements())
+                .hasSize(2)
+                .allMatch(it -> it.answer() == Answer.INCONCLUSIVE);
+    }
+
+    @Test
+    void forbiddingAnythingSaysWhatWasNotLookedFor() {
+        var result =
+                run(
+                        "app: %s, helper: %s"
+                                .formatted(HOSTS.get("java without -ea"), HOSTS.get("shell")),
+                        "never: [anything]");
+
+        assertThat(InlineRuns.judgement(result, "never anything").finding())
+                .isEqualTo(
+                        "nothing was found; not looked for: exceptions and failed assertions in"
+                            + " helper; the disabled assert statements of app; deadlocks and stuck"
+                            + " threads in helper; the diagnoses of models, such as metastable");
+    }
+}
