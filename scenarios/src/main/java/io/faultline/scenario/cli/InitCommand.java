@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 
 /// Implements `faultline init`, which writes a ready-to-run starter scenario: for the surrounding
@@ -29,10 +30,11 @@ import java.util.concurrent.Callable;
         name = "init",
         description = {
             "Writes a ready-to-run scenario. In a Maven or Gradle project, it runs the project with"
-                + " its backing services and a client, and is tried once without faults. Elsewhere,"
-                + " or with --like, --shards, --machines or --zones, it models your system and"
-                + " prompts for any missing options. With --program, writes a directory with an"
-                + " example Java service and client to replace with your code.",
+                + " its backing services and a client, and is tried once without faults. In another"
+                + " kind of project, it writes nothing and shows an example. Elsewhere, or with"
+                + " --like, --shards, --machines or --zones, it models your system and prompts for"
+                + " any missing options. With --program, writes a directory with an example Java"
+                + " service and client to replace with your code.",
             "For example: faultline init --like consul --shards 30 --machines 10 --zones 3"
         },
         mixinStandardHelpOptions = true)
@@ -122,9 +124,20 @@ final class InitCommand implements Callable<Integer> {
             var scenario = file == null ? Path.of("faultline.yaml") : file;
             var project = ProjectInitializer.around(scenario);
             if (project.isPresent()) {
-                return project.get().write(unused(scenario), spec.commandLine())
-                        ? next(scenario, scenario, PROJECT_SEEDS)
-                        : Exit.INVALID_SCENARIO;
+                return switch (project.get().write(unused(scenario), spec.commandLine())) {
+                    case NOT_WRITTEN -> Exit.INVALID_SCENARIO;
+                    case TRIAL_FAILED -> next(scenario, scenario, OptionalInt.empty());
+                    case TRIAL_PASSED -> next(scenario, scenario, OptionalInt.of(PROJECT_SEEDS));
+                };
+            }
+            var foreign =
+                    ProjectInitializer.candidates(scenario)
+                            .flatMap(it -> ForeignProject.in(it).stream())
+                            .findFirst();
+            if (foreign.isPresent()) {
+                spec.commandLine().getErr().print(foreign.get().message());
+                spec.commandLine().getErr().flush();
+                return Exit.INVALID_SCENARIO;
             }
         }
         file = unused(file == null ? Path.of(program ? "my-service" : "my-system.yaml") : file);
@@ -134,7 +147,7 @@ final class InitCommand implements Callable<Integer> {
                         "--program must not be combined with --like, --shards, --machines or"
                                 + " --zones, which apply only to modelled systems");
             }
-            return next(file, StarterProgram.write(file), SEEDS);
+            return next(file, StarterProgram.write(file), OptionalInt.of(SEEDS));
         }
         if (answers.isPresent()) {
             ask(answers.get());
@@ -142,7 +155,7 @@ final class InitCommand implements Callable<Integer> {
             sayDefaults();
         }
         Files.writeString(file, scenario().text(command()), StandardOpenOption.CREATE_NEW);
-        return next(file, file, SEEDS);
+        return next(file, file, OptionalInt.of(SEEDS));
     }
 
     private static Path unused(Path file) {
@@ -154,13 +167,20 @@ final class InitCommand implements Callable<Integer> {
     }
 
     /// Prints the commands to run next.
-    private int next(Path written, Path scenario, int seeds) throws IOException {
+    ///
+    /// @param seeds those of the suggested search; empty if the scenario does not work yet
+    private int next(Path written, Path scenario, OptionalInt seeds) throws IOException {
         var out = spec.commandLine().getOut();
         var named = ShellWords.quoted(scenario.toString());
         out.println("written: " + written);
-        out.println("run it:  " + Launcher.in(Path.of(""), "./faultline run " + named));
-        var search = "./faultline search " + named + " --seeds 1.." + seeds;
-        out.println("then:    " + Launcher.in(Path.of(""), search));
+        var run = Launcher.in(Path.of(""), "./faultline run " + named);
+        if (seeds.isEmpty()) {
+            out.println("correct it, and try again with: " + run);
+        } else {
+            var search = "./faultline search " + named + " --seeds 1.." + seeds.getAsInt();
+            out.println("run it:  " + run);
+            out.println("then:    " + Launcher.in(Path.of(""), search));
+        }
         return Exit.OK;
     }
 

@@ -26,27 +26,38 @@ record ProjectInitializer(Path directory) {
 
     private static final String MODEL = ". To model a system instead, add --like or --shards";
 
-    /// The project that a scenario file would belong to: the nearest one between the file and the
-    /// working directory. Faultline's own checkout does not count.
+    /// What became of a project's scenario.
+    enum Outcome {
+        NOT_WRITTEN,
+
+        /// It was written, but does not work yet.
+        TRIAL_FAILED,
+
+        TRIAL_PASSED
+    }
+
+    /// The Maven or Gradle project that a scenario file would belong to.
     static Optional<ProjectInitializer> around(Path file) {
+        return candidates(file).filter(Project::isIn).findFirst().map(ProjectInitializer::new);
+    }
+
+    /// The directories between a file and the working directory, the nearest first. Faultline's own
+    /// checkout does not count.
+    static Stream<Path> candidates(Path file) {
         var here = Path.of("").toAbsolutePath();
-        var own = Optional.ofNullable(System.getProperty(Launcher.HOME)).map(Path::of);
+        var own =
+                Optional.ofNullable(System.getProperty(Launcher.HOME))
+                        .map(it -> Path.of(it).toAbsolutePath().normalize());
         return Stream.iterate(
                         file.toAbsolutePath().normalize().getParent(),
                         at -> at != null,
                         at -> at.startsWith(here) && !at.equals(here) ? at.getParent() : null)
-                .filter(Project::isIn)
-                .findFirst()
-                .filter(at ->
-                        own.filter(it -> at.equals(it.toAbsolutePath().normalize())).isEmpty())
-                .map(ProjectInitializer::new);
+                .takeWhile(at -> !own.equals(Optional.of(at)));
     }
 
     /// Builds the project, tries and writes its scenario, and prints what was found and what is
     /// left to do.
-    ///
-    /// @return false if the project cannot be run, so that nothing was written
-    boolean write(Path file, CommandLine command) throws IOException {
+    Outcome write(Path file, CommandLine command) throws IOException {
         var err = command.getErr();
         Consumer<String> progress =
                 line -> {
@@ -64,7 +75,7 @@ record ProjectInitializer(Path directory) {
                         "the project has no main class, so nothing was written; if its framework"
                                 + " supplies one, package the project and name the jar in classPath"
                                 + MODEL);
-                return false;
+                return Outcome.NOT_WRITTEN;
             }
             var scenario = new ProjectScenario(build.project(), build.modules(), folder);
             files = scenario.linkFiles();
@@ -75,7 +86,7 @@ record ProjectInitializer(Path directory) {
                     "the project cannot be built, so nothing was written; fix the error, or set"
                             + " JAVA_HOME to the JDK that the build needs"
                             + MODEL);
-            return false;
+            return Outcome.NOT_WRITTEN;
         }
         Files.writeString(file, draft.text(), StandardOpenOption.CREATE_NEW);
         var out = command.getOut();
@@ -83,6 +94,7 @@ record ProjectInitializer(Path directory) {
                 (label, line) -> out.println("%-8s %s".formatted(label + ":", Printable.of(line)));
         draft.findings().forEach(line -> print.accept("found", line));
         draft.warnings().forEach(line -> print.accept("note", line));
+        draft.unreached().forEach(line -> print.accept("note", line));
         draft.gaps().forEach(line -> print.accept("to do", line));
         var failure = draft.failure(file.toString());
         if (failure.isPresent()) {
@@ -93,6 +105,6 @@ record ProjectInitializer(Path directory) {
         }
         files.ifPresent(
                 links -> print.accept("written", "" + file.resolveSibling(links.getFileName())));
-        return true;
+        return failure.isPresent() ? Outcome.TRIAL_FAILED : Outcome.TRIAL_PASSED;
     }
 }

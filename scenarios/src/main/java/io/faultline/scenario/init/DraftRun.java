@@ -10,10 +10,13 @@ import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.scenario.Run;
+import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.Source;
+import io.faultline.scenario.SystemUnderTest;
 import io.faultline.scenario.Vocabulary;
 import io.faultline.scenario.judge.StartupFailure;
+import io.faultline.scenario.judge.UnreachedAddresses;
 import io.faultline.scenario.log.HostLogs;
 
 import java.io.IOException;
@@ -33,6 +36,7 @@ final class DraftRun {
     /// The time for services that find each other through a registry.
     static final String SLOW_START = "180s";
 
+    private final SystemUnderTest system;
     private final Run run;
     private final Map<String, ClientDraft> clients;
 
@@ -42,8 +46,9 @@ final class DraftRun {
     /// @param isStart whether a program could not start, which no other client would change
     record Failure(String setting, String cause, boolean isStart) {}
 
-    private DraftRun(Run run, Map<String, ClientDraft> clients) {
-        this.run = run;
+    private DraftRun(Scenario scenario, Map<String, ClientDraft> clients) {
+        system = scenario.system();
+        run = Run.of(scenario, "", "");
         this.clients = clients;
     }
 
@@ -86,13 +91,10 @@ final class DraftRun {
                         scenario.system(isReplicated) + rest,
                         Optional.of(scenario.folder()));
         return new DraftRun(
-                Run.of(
-                        new ScenarioParser(Vocabulary.ANY, progress)
-                                .read(source, Map.of())
-                                .build(progress)
-                                .scenario(),
-                        "",
-                        ""),
+                new ScenarioParser(Vocabulary.ANY, progress)
+                        .read(source, Map.of())
+                        .build(progress)
+                        .scenario(),
                 clients);
     }
 
@@ -119,6 +121,10 @@ final class DraftRun {
                         .map(it -> it.entry().actor())
                         .toList();
         return clients.keySet().stream().filter(names::contains).map(clients::get).toList();
+    }
+
+    List<String> unreached() {
+        return UnreachedAddresses.sentences(system, run.remains());
     }
 
     Optional<Failure> failure() {

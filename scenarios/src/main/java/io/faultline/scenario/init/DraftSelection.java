@@ -106,6 +106,11 @@ public final class DraftSelection {
         return warnings;
     }
 
+    /// The addresses that the programs never reached in the deciding trial, one line each.
+    public List<String> unreached() {
+        return trial.unreached();
+    }
+
     /// What the user has to complete, one line each.
     public List<String> gaps() {
         return scenario.gaps(choice);

@@ -1,0 +1,96 @@
+package io.faultline.scenario.cli;
+
+import io.faultline.report.text.Printable;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// A project for which `init` cannot write a scenario, because it has no Maven or Gradle build.
+///
+/// @param sign the file by which it was recognised
+/// @param command an example of the command that starts such a project
+record ForeignProject(Path sign, String command) {
+
+    private static final String ANY = "[./server]";
+    private static final String NODE = "[npm, start]";
+    private static final String PYTHON = "[python3, app.py]";
+
+    /// The ends of the names of files that show a project, the most telling first.
+    private static final List<Map.Entry<List<String>, String>> SIGNS =
+            List.of(
+                    Map.entry(List.of("package.json"), NODE),
+                    Map.entry(List.of("pyproject.toml", "requirements.txt", "Pipfile"), PYTHON),
+                    Map.entry(List.of("composer.json"), "[php, -S, \"0.0.0.0:8080\"]"),
+                    Map.entry(List.of("Gemfile"), "[bundle, exec, puma]"),
+                    Map.entry(
+                            List.of(
+                                    "go.mod",
+                                    "Cargo.toml",
+                                    "mix.exs",
+                                    "build.sbt",
+                                    "deps.edn",
+                                    "deno.json",
+                                    "CMakeLists.txt",
+                                    ".csproj",
+                                    ".sln"),
+                            ANY),
+                    Map.entry(List.of(".js", ".mjs", ".ts"), "[node, server.js]"),
+                    Map.entry(List.of(".py"), PYTHON),
+                    Map.entry(
+                            List.of(
+                                    ".go",
+                                    ".rb",
+                                    ".php",
+                                    ".rs",
+                                    ".c",
+                                    ".cpp",
+                                    "compose.yaml",
+                                    "compose.yml",
+                                    "Dockerfile"),
+                            ANY));
+
+    /// The project in a directory; empty if there is no sign of one.
+    static Optional<ForeignProject> in(Path directory) {
+        List<Path> files;
+        try (var entries = Files.list(directory)) {
+            files = entries.filter(Files::isRegularFile).sorted().toList();
+        } catch (IOException _) {
+            return Optional.empty(); // The directory of the new file need not exist yet.
+        }
+        return SIGNS.stream()
+                .flatMap(sign ->
+                        files.stream()
+                                .filter(file ->
+                                        sign.getKey().stream()
+                                                .anyMatch(file.getFileName().toString()::endsWith))
+                                .map(file -> new ForeignProject(file, sign.getValue())))
+                .findFirst();
+    }
+
+    /// Why nothing was written, and what to do instead.
+    String message() {
+        return """
+        faultline: this project has %s, but init reads only Maven and Gradle builds, so nothing was written.
+        To test the project, adapt this scenario; docs/guide/languages.md explains it:
+
+          apiVersion: faultline/v2
+          name: app
+          programs:
+            app: { command: %s, restartAfter: 1s }
+          clients:
+            client:
+              http: { hosts: [app], port: 8080 }
+              write: { post: /items, json: { name: $id } }
+              list: { get: /items, ids: "$[*].name" }
+          swarm: { faults: 6 }
+          expect: { always: [at-least-once] }
+
+        To model a system instead, add --like or --shards.
+        """
+                .formatted(Printable.of(sign.getFileName().toString()), command);
+    }
+}
