@@ -60,7 +60,7 @@ class ClientVerdictsTest {
                             PAGE_WITH_LINK       | 2 | only the first page
                             PAGE_WITH_COUNT      | 2 | only the first page
                             ERROR_PAGE_AS_LIST   | 2 | 'list' got '<html>Try later</html>'
-                            ERROR_OBJECT_AS_LIST | 2 | 'list' got '{"error":"try later"}'
+                            ERROR_OBJECT_AS_LIST | 2 | error in its body, '{"error":"try later"}'
                             ERROR_ARRAY_AS_LIST  | 2 | 'list' got '["try later"]'
                     ERROR_PAGE_AS_ITEM   | 2 | 'read' got '<html>Try later</html>'
                             FIRST_PAGE           | 2 | exactly the first 10 ids
@@ -135,9 +135,10 @@ class ClientVerdictsTest {
                             + " for: 2s, kill: { nodes: [shop] } }]");
 
         assertThat(run.summary())
-                .containsPattern("pause of shop at 2.000s +40\\dms +0\\n")
-                .containsPattern("kill of shop at 3.000s +2\\.[0-3]\\d*s +[1-9]\\d\\n")
-                .containsPattern("availability \\d\\d\\S* % .*; longest outage [12]\\.\\d+s");
+                .containsPattern("pause of shop at 2.000s +3\\d\\d\\.\\dms +0\\n")
+                .containsPattern(
+                        "kill of shop at 3.000s +(2\\.[0-3]\\d*s) +[1-9]\\d\\n"
+                                + " +availability \\d\\d\\S* % .*; longest outage \\1\\n");
     }
 
     @Test

@@ -75,4 +75,17 @@ class WriteTrailTest {
                         ": committed",
                         "got status 201");
     }
+
+    @Test
+    void theConnectionsOfOneProgramAreToldApart() {
+        var run =
+                orders().with("clients.buyer.http.hosts", "[shop1]")
+                        .with("faults", "[{ at: 1s, for: 1300ms, pause: { nodes: [shop1] } }]")
+                        .run();
+
+        assertThat(run.summary())
+                .contains(
+                        "from shop1, connection 1: committed",
+                        "from shop1, connection 2: committed");
+    }
 }

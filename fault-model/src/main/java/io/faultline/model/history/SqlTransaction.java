@@ -8,9 +8,15 @@ import java.util.List;
 ///
 /// @param host the server
 /// @param client the host that sent the transaction
+/// @param port the client's port, which tells its connections apart
 /// @param end when the server responded to the last statement, or the connection ended
 public record SqlTransaction(
-        String host, String client, List<Statement> statements, SimTime end, Ending ending) {
+        String host,
+        String client,
+        int port,
+        List<Statement> statements,
+        SimTime end,
+        Ending ending) {
 
     public SqlTransaction {
         statements = List.copyOf(statements);

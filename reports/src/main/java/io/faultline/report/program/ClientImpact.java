@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 ///
 /// Outages are tracked separately for each client's reads and writes, from the start of a failed or
 /// unusually slow call until the next success. An outage is attributed to the faults that overlap
-/// it, or else to the last earlier one.
+/// it, or else to the last earlier one unless the client has had a success since that ended.
 final class ClientImpact {
 
     /// A call is unusually slow if it takes this many times the median, and at least [#NOTICEABLE].
@@ -31,7 +31,13 @@ final class ClientImpact {
 
     /// @param isOver whether a success ended it
     /// @param failures when its failed calls ended
-    private record Outage(SimTime from, SimTime to, boolean isOver, List<SimTime> failures) {}
+    private record Outage(
+            String client, SimTime from, SimTime to, boolean isOver, List<SimTime> failures) {
+
+        long nanos() {
+            return to.since(from).toNanos();
+        }
+    }
 
     private final ProgramRun run;
     private final List<InjectedFault> faults;
@@ -115,7 +121,14 @@ final class ClientImpact {
                                         lastSuccess,
                                         firstBegin(byEnd.subList(first, last + 1))
                                                 .orElse(success)));
-                add(new Outage(from, success, true, failures(byEnd.subList(first, i))), slow);
+                add(
+                        new Outage(
+                                series.getFirst().client(),
+                                from,
+                                success,
+                                true,
+                                failures(byEnd.subList(first, i))),
+                        slow);
                 lastSuccess = success;
                 first = i + 1;
             }
@@ -125,6 +138,7 @@ final class ClientImpact {
         firstBegin(rest)
                 .map(begin ->
                         new Outage(
+                                series.getFirst().client(),
                                 Collections.max(List.of(since, begin)),
                                 run.end(rest.getLast()),
                                 false,
@@ -166,34 +180,49 @@ final class ClientImpact {
                         .map(it ->
                                 "longest outage "
                                         + (it.isOver ? "" : "at least ")
-                                        + Quantity.time(it.to.since(it.from).toNanos()))
+                                        + Quantity.time(it.nanos())
+                                        + (faults.stream().anyMatch(fault -> explains(fault, it))
+                                                ? ""
+                                                : ", at "
+                                                        + Timestamps.at(it.from)
+                                                        + " without a fault"))
                         .orElse("no outage");
         return new ImpactTable(
                 faults.stream().map(this::row).toList(), List.of(availability + "; " + longest));
     }
 
+    private boolean explains(InjectedFault fault, Outage outage) {
+        return fault.distance(outage.from, outage.to) == 0
+                || faults.stream().noneMatch(other -> other.distance(outage.from, outage.to) == 0)
+                        && isLatest(fault, outage.from)
+                        && !hasRecovered(outage.client, fault.to().orElseThrow(), outage.from);
+    }
+
+    /// Whether a client made a successful call within a period.
+    private boolean hasRecovered(String client, SimTime from, SimTime to) {
+        return calls.stream()
+                .anyMatch(it ->
+                        it.client().equals(client)
+                                && it.status() == Status.OK
+                                && !run.time(it.begin()).isBefore(from)
+                                && !run.end(it).isAfter(to));
+    }
+
     private ImpactTable.Row row(InjectedFault fault) {
-        var own =
-                outages.stream()
-                        .filter(it ->
-                                fault.distance(it.from, it.to) == 0
-                                        || faults.stream()
-                                                        .noneMatch(other ->
-                                                                other.distance(it.from, it.to) == 0)
-                                                && isLatest(fault, it.from))
-                        .toList();
+        var own = outages.stream().filter(it -> explains(fault, it)).toList();
         long failed =
-                outages.stream()
-                        .flatMap(it -> it.failures.stream())
-                        .filter(it -> isLatest(fault, it))
+                own.stream()
+                        .flatMap(outage ->
+                                outage.failures.stream()
+                                        .filter(time -> isCharged(fault, outage, time)))
                         .count();
         var back =
                 own.stream().anyMatch(it -> !it.isOver)
                         ? "not seen"
                         : own.stream()
-                                .map(Outage::to)
+                                .map(Outage::nanos)
                                 .max(Comparator.naturalOrder())
-                                .map(it -> Quantity.time(it.since(fault.from()).toNanos()))
+                                .map(it -> Quantity.time(it))
                                 .orElse("no outage");
         return ImpactTable.Row.ofClients(
                 Integer.toString(fault.entry()),
@@ -206,6 +235,16 @@ final class ClientImpact {
     private boolean isLatest(InjectedFault fault, SimTime time) {
         return faults.reversed().stream()
                 .filter(it -> !it.from().isAfter(time))
+                .findFirst()
+                .equals(Optional.of(fault));
+    }
+
+    /// Of the faults that explain an outage, a failed call counts for the last that began before
+    /// it.
+    private boolean isCharged(InjectedFault fault, Outage outage, SimTime failure) {
+        return faults.reversed().stream()
+                .filter(it -> !it.from().isAfter(failure))
+                .filter(it -> it.equals(fault) || it.distance(outage.from, outage.to) == 0)
                 .findFirst()
                 .equals(Optional.of(fault));
     }

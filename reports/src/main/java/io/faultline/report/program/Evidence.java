@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 /// @param time when it failed; the end of the run if no single event shows the failure
 /// @param focus the likely time of the cause; long lists keep the items closest to it
 /// @param witness the log line or event that failed the check, unless operations show the failure
+/// @param causes the events that lead most directly to the failure
 /// @param suspects the log records that most likely show the cause, in order of rank
 /// @param passingRuns the number of passing runs by which they are ranked
 /// @param operations the client operations that contradict each other, or that wrote a value
@@ -43,6 +44,7 @@ public record Evidence(
         SimTime time,
         SimTime focus,
         Optional<Line> witness,
+        Optional<Lines> causes,
         Optional<Lines> suspects,
         Optional<Integer> passingRuns,
         List<Operation> operations,
@@ -93,6 +95,11 @@ public record Evidence(
 
     /// A titled list of lines.
     record Section(String title, Lines content) {}
+
+    /// The possible causes, which come first.
+    Optional<Section> lead() {
+        return causes.map(it -> new Section("Possible causes", it));
+    }
 
     /// The suspects, which precede the operations.
     Optional<Section> ranking() {

@@ -57,6 +57,7 @@ public final class EvidenceHtml {
                 .ifPresentOrElse(
                         line -> lines("quote", List.of(line)),
                         () -> html.element("p", Html.capital(evidence.finding()) + "."));
+        evidence.lead().ifPresent(it -> section(it.title(), it.content()));
         evidence.ranking().ifPresent(it -> section(it.title(), it.content()));
         if (!evidence.operations().isEmpty()) {
             html.raw("<h3>Operations <small>bars show order, not duration</small></h3>\n");

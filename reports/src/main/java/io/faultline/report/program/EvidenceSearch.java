@@ -25,6 +25,7 @@ import io.faultline.report.verdict.Judgement;
 import io.faultline.report.verdict.Verdict;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -75,6 +76,9 @@ final class EvidenceSearch {
     private final List<ClientCall> missing;
     private final ReplicaComparison replicas;
     private final SuspectSearch suspects;
+    private final StartupBanners banners;
+    private final SilentHosts silent;
+    private final Optional<Lines> trail;
     private Optional<Line> quoted = Optional.empty();
 
     private EvidenceSearch(ProgramRun run, Judgement check) {
@@ -100,7 +104,49 @@ final class EvidenceSearch {
         missing = anomaly.map(it -> LostWrites.in(it, run)).orElse(List.of());
         replicas = ReplicaComparison.of(missing, run);
         var operation = calls.isEmpty() ? firstFault() : run.time(calls.getFirst().begin());
-        suspects = new SuspectSearch(new Period(firstFault(), operation, time), hostWeights());
+        trail = anomaly.flatMap(it -> WriteTrail.of(it, run));
+        suspects =
+                new SuspectSearch(new Period(firstFault(), operation, completion()), hostWeights());
+        banners =
+                new StartupBanners(
+                        run.trace(),
+                        earlierFaults().map(InjectedFault::from).findFirst().orElse(time));
+        silent = new SilentHosts(run, time);
+    }
+
+    /// When the failure was complete. A request that was sent again has caused its duplicate long
+    /// before a read reveals it.
+    private SimTime completion() {
+        boolean isResent =
+                missing.isEmpty()
+                        && calls.stream()
+                                .anyMatch(it ->
+                                        run.history().attempts(it).size() > 1 && isDuplicated(it));
+        return trail.filter(it -> isResent && it.omitted() == 0)
+                .map(it -> it.lines().getLast().time())
+                .orElse(time);
+    }
+
+    private boolean isDuplicated(ClientCall write) {
+        return calls.stream()
+                .anyMatch(read ->
+                        Collections.frequency(read.items(), write.written().orElse("")) > 1);
+    }
+
+    private Optional<Lines> causes() {
+        var direct =
+                witness.map(it -> new PossibleCauses(run, it)).stream()
+                        .flatMap(it ->
+                                Stream.of(it.duringCall(), it.origin(), it.crashes())
+                                        .flatMap(lines -> lines));
+        var lines =
+                Stream.concat(
+                                direct,
+                                missing.isEmpty() && anomaly.isPresent()
+                                        ? Stream.empty()
+                                        : silent.lines())
+                        .toList();
+        return Optional.of(new Lines(lines, 0)).filter(_ -> !lines.isEmpty());
     }
 
     /// Clients mostly log symptoms, and a server that has all missing writes did not lose them.
@@ -179,7 +225,12 @@ final class EvidenceSearch {
     }
 
     private void read(LogRecord record) {
-        if (!isWitness(record.message().entry())) {
+        var message = record.message();
+        boolean isBanner =
+                banners.contains(message)
+                        && record.rootCause().isEmpty()
+                        && mentions.valueIn(message.text()).isEmpty();
+        if (!isWitness(message.entry()) && !isBanner) {
             suspects.read(record);
         }
     }
@@ -190,6 +241,7 @@ final class EvidenceSearch {
         } else {
             warnings.read(line);
         }
+        silent.read(line);
         mentioned.read(line);
         threads.read(line);
     }
@@ -210,12 +262,13 @@ final class EvidenceSearch {
                 time,
                 focus,
                 quoted,
+                causes(),
                 Optional.of(suspects.lines(run.passing())).filter(it -> !it.lines().isEmpty()),
                 Optional.of(run.passing().runs()).filter(it -> it > 0),
                 calls.stream().map(this::operation).toList(),
                 concurrentFaults(),
                 mentions.values().stream().map(Excerpts::line).toList(),
-                anomaly.flatMap(it -> WriteTrail.of(it, run)),
+                trail,
                 mentioned.lines(),
                 anomaly.map(it -> LostWrites.faults(missing, it, suspect, run)).orElse(Lines.NONE),
                 replicas.lines(),

@@ -30,6 +30,9 @@ public final class EvidenceText {
                                         new Lines(List.of(line), 0),
                                         evidence.focus(),
                                         limit)));
+        evidence.lead()
+                .ifPresent(it ->
+                        text.addAll(section(it.title(), it.content(), evidence.focus(), limit)));
         evidence.ranking()
                 .ifPresent(it -> {
                     var best = it.content().lines().stream().limit(limit).toList();

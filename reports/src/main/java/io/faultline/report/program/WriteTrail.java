@@ -49,7 +49,11 @@ final class WriteTrail {
     static Optional<Lines> of(Anomaly anomaly, ProgramRun run) {
         var trail = new WriteTrail(anomaly, run);
         trail.writes.forEach(trail::addSent);
-        run.history().requests().transactions().forEach(trail::add);
+        var transactions =
+                run.history().requests().transactions().stream()
+                        .filter(it -> it.statements().stream().anyMatch(trail::mentionsId))
+                        .toList();
+        transactions.forEach(it -> trail.add(it, sender(it, transactions)));
         trail.writes.forEach(trail::addEnded);
         var shown =
                 trail.lines.stream().sorted(Comparator.comparing(Line::time)).limit(SHOWN).toList();
@@ -87,12 +91,23 @@ final class WriteTrail {
                 : "attempt %s of %s".formatted(index + 1, id);
     }
 
-    private void add(SqlTransaction transaction) {
-        if (transaction.statements().stream().noneMatch(this::mentionsId)) {
-            return;
-        }
-        var from = "from " + transaction.client() + ": ";
+    /// The client of a transaction, with the number of its connection if it used several.
+    private static String sender(SqlTransaction transaction, List<SqlTransaction> all) {
+        var ports =
+                all.stream()
+                        .filter(it -> it.client().equals(transaction.client()))
+                        .sorted(Comparator.comparing(it -> it.statements().getFirst().time()))
+                        .map(SqlTransaction::port)
+                        .distinct()
+                        .toList();
+        return transaction.client()
+                + (ports.size() == 1
+                        ? ""
+                        : ", connection " + (ports.indexOf(transaction.port()) + 1));
+    }
 
+    private void add(SqlTransaction transaction, String sender) {
+        var from = "from " + sender + ": ";
         transaction.statements().stream()
                 .filter(it -> it.isError() || mentionsId(it))
                 .forEach(it -> add(it.time(), transaction.host(), from + describe(it)));

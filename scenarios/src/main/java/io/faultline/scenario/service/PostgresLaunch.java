@@ -141,6 +141,7 @@ final class PostgresLaunch extends NativeServer {
                 new PostgresSession(
                         name(network, network.address()),
                         name(network, socket.remote().host()),
+                        socket.remote().port(),
                         log::add));
     }
 

@@ -39,6 +39,7 @@ final class PostgresSession {
 
     private final String host;
     private final String client;
+    private final int port;
     private final Consumer<SqlTransaction> log;
 
     // Both by name; looked up, never iterated.
@@ -53,7 +54,8 @@ final class PostgresSession {
     /// Whether the server has answered a part of the first pending request.
     private boolean isAnswered;
 
-    PostgresSession(String host, String client, Consumer<SqlTransaction> log) {
+    PostgresSession(String host, String client, int port, Consumer<SqlTransaction> log) {
+        this.port = port;
         this.host = host;
         this.client = client;
         this.log = log;
@@ -183,7 +185,7 @@ final class PostgresSession {
 
     private void end(Ending ending, SimTime now) {
         if (!statements.isEmpty()) {
-            log.accept(new SqlTransaction(host, client, statements, now, ending));
+            log.accept(new SqlTransaction(host, client, port, statements, now, ending));
             statements.clear();
         }
     }

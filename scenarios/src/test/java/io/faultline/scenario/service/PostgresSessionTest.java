@@ -19,7 +19,7 @@ import java.util.List;
 /// The transactions that are read from the bytes of a connection, which arrive one at a time.
 class PostgresSessionTest {
     private final List<SqlTransaction> log = new ArrayList<>();
-    private final PostgresSession session = new PostgresSession("db", "shop", log::add);
+    private final PostgresSession session = new PostgresSession("db", "shop", 40_000, log::add);
     private final PostgresFrames server =
             PostgresFrames.ofServer((type, body) -> session.sent(type, body, SimTime.ZERO));
     private final PostgresFrames client =

@@ -36,6 +36,10 @@ public final class ClientCall {
         return call.client();
     }
 
+    Call call() {
+        return call;
+    }
+
     String id() {
         return call.id();
     }

@@ -20,7 +20,7 @@ public final class Linearizability {
         var histories = log.histories().stream().filter(it -> it.type().hasModel()).toList();
         for (var history : histories) {
             var check = new ObjectCheck(history);
-            check.anomaly().ifPresent(anomalies::add);
+            check.anomaly().map(it -> MisplacedValue.explain(it, log)).ifPresent(anomalies::add);
             if (!check.isDecided()) {
                 undecided.add(history.object());
             }

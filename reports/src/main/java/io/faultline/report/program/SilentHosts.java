@@ -1,0 +1,106 @@
+package io.faultline.report.program;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.report.invariant.history.ClientCall;
+import io.faultline.report.program.Evidence.Line;
+import io.faultline.report.program.LogLine.Source;
+import io.faultline.report.text.Quantity;
+
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Finds the hosts that printed one kind of line in step with the clients' writes, and stopped
+/// although the writes went on. A worker that has stopped working logs no error.
+final class SilentHosts {
+
+    /// The fewest lines, and the fewest writes among them, that show a pattern.
+    private static final int PATTERN = 5;
+
+    /// A silence counts if this many lines were due in it, and it spans as many writes.
+    private static final int DUE = 3;
+
+    private static final int DISTINCT = 10_000;
+    private static final int SHOWN = 2;
+
+    private record Series(int first, LogLine last, int count) {}
+
+    private final SimTime failure;
+    private final Set<String> clients;
+
+    /// The trace indices of the acknowledgements before the failure, in order.
+    private final List<Integer> writes;
+
+    /// By host and template.
+    private final Map<List<String>, Series> series = new LinkedHashMap<>();
+
+    SilentHosts(ProgramRun run, SimTime failure) {
+        this.failure = failure;
+        clients = run.calls().stream().map(ClientCall::client).collect(Collectors.toSet());
+        writes =
+                run.calls().stream()
+                        .filter(it ->
+                                it.writes()
+                                        && it.status() == ClientCall.Status.OK
+                                        && !run.end(it).isAfter(failure))
+                        .map(it -> it.end().orElseThrow())
+                        .sorted()
+                        .toList();
+    }
+
+    void read(LogLine line) {
+        if (line.source() != Source.OUTPUT
+                || line.level().isProblem()
+                || clients.contains(line.host())
+                || line.time().isAfter(failure)) {
+            return;
+        }
+        var key = List.of(line.host(), LogTemplate.of(line.text()));
+        if (series.size() < DISTINCT || series.containsKey(key)) {
+            series.merge(
+                    key,
+                    new Series(line.entry(), line, 1),
+                    (before, _) -> new Series(before.first, line, before.count + 1));
+        }
+    }
+
+    /// Each host is judged by its most frequent line.
+    Stream<Line> lines() {
+        var usual = new LinkedHashMap<String, Series>();
+        series.values()
+                .forEach(it ->
+                        usual.merge(
+                                it.last.host(),
+                                it,
+                                (one, other) -> other.count > one.count ? other : one));
+        return usual.values().stream().filter(this::hasStopped).limit(SHOWN).map(this::line);
+    }
+
+    private boolean hasStopped(Series lines) {
+        int during = writesAfter(lines.first) - writesAfter(lines.last.entry());
+        int after = writesAfter(lines.last.entry());
+        return lines.count >= PATTERN
+                && during >= PATTERN
+                && after >= DUE
+                && (long) after * lines.count > (long) DUE * during;
+    }
+
+    private int writesAfter(int entry) {
+        int position = Collections.binarySearch(writes, entry);
+        return writes.size() - (position < 0 ? -1 - position : position + 1);
+    }
+
+    private Line line(Series lines) {
+        var last = lines.last.message(0);
+        return last.withText(
+                "fell silent: the last of %s like '%s', although %s followed"
+                        .formatted(
+                                Quantity.count(lines.count, "line"),
+                                last.text(),
+                                Quantity.count(writesAfter(last.entry()), "acknowledged write")));
+    }
+}

@@ -1,0 +1,120 @@
+package io.faultline.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.model.observation.ProgramObserved.UncaughtException;
+import io.faultline.report.program.Evidence;
+import io.faultline.report.program.Evidence.Lines;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.Optional;
+
+/// The evidence for a failure begins with what led to it, and ranks nothing that cannot have.
+class PossibleCausesTest {
+
+    private static Evidence evidence(ProgramTrace trace) {
+        return trace.result().evidence().getFirst();
+    }
+
+    private static List<String> texts(Optional<Lines> lines) {
+        return lines.stream()
+                .flatMap(it -> it.lines().stream())
+                .map(it -> (it.host() + " " + it.text()).strip())
+                .toList();
+    }
+
+    @Test
+    void aHungCallShowsTheFaultThatBeganWhileItWaited() {
+        var trace =
+                new ProgramTrace("db", "client")
+                        .down(500, "kill", "db")
+                        .print(1000, "client", "call 1: write x 1")
+                        .violates("clients make progress")
+                        .down(1036, "crash", "db");
+
+        assertThat(texts(evidence(trace).causes()))
+                .containsExactly("fault 1: crash of db begins while 'call 1: write x 1' waits");
+    }
+
+    @Test
+    void aValueOfAnotherKeyShowsItsWriteAndTheReadThatGotNoResponse() {
+        var evidence =
+                evidence(
+                        new ProgramTrace("client")
+                                .print(1, "client", "call 1: write y v1")
+                                .print(2, "client", "call 1 returned")
+                                .print(3, "client", "call 2: read y")
+                                .print(4, "client", "call 2 has no answer: timeout")
+                                .print(5, "client", "call 3: read x")
+                                .print(6, "client", "call 3 returned v1")
+                                .checked("linearizable"));
+
+        assertThat(evidence.finding())
+                .contains("saw the value that 'write y v1' (client, call 1) wrote to another key");
+        assertThat(evidence.operations())
+                .extracting(Evidence.Operation::text)
+                .containsExactly("call 1: write y v1", "call 2: read y", "call 3: read x → v1");
+        assertThat(texts(evidence.causes()))
+                .containsExactly("client the value that was read comes from 'call 1: write y v1'");
+    }
+
+    @Test
+    void anEarlierExceptionIsAPossibleCauseAndALaterOneIsNot() {
+        var trace =
+                new ProgramTrace("api")
+                        .at(
+                                1000,
+                                "api",
+                                new UncaughtException(
+                                        "main",
+                                        "TypeError: no socket",
+                                        "\tat write (db.js:7)\n\tat run (app.js:1)"))
+                        .print(2000, "api", "wrong total")
+                        .violates("no printed")
+                        .at(3000, "api", new UncaughtException("main", "RangeError: later", ""));
+
+        assertThat(texts(evidence(trace).causes()))
+                .containsExactly("api uncaught TypeError: no socket\n\tat write (db.js:7)");
+    }
+
+    @Test
+    void aWarningOfEveryStartIsNotRankedButOneOfTheRestartIs() {
+        var trace =
+                new ProgramTrace("db")
+                        .print(1, "db", "WARN overcommit is disabled")
+                        .down(5000, "kill", "db")
+                        .print(5101, "db", "WARN overcommit is disabled")
+                        .print(5110, "db", "WARN truncating the log")
+                        .print(9000, "db", "wrong total")
+                        .violates("no printed");
+
+        assertThat(texts(evidence(trace).suspects())).containsExactly("db WARN truncating the log");
+    }
+
+    @Test
+    void aFailureLongAfterClientsHaveRecoveredIsNotChargedToAFault() {
+        var trace =
+                new ProgramTrace("db", "client")
+                        .down(1000, "kill", "db")
+                        .print(2000, "client", "call 1: write x 1")
+                        .print(2001, "client", "call 1 returned")
+                        .print(9000, "client", "call 2: read x")
+                        .print(9001, "client", "call 2 has no answer: reset")
+                        .print(9500, "client", "call 3: read x")
+                        .print(9501, "client", "call 3 returned 1");
+
+        assertThat(
+                        String.join(
+                                "\n",
+                                trace.result()
+                                        .programs()
+                                        .orElseThrow()
+                                        .impact()
+                                        .orElseThrow()
+                                        .lines(5, "")))
+                .containsPattern("kill of db at 1.000s +no outage +0\n")
+                .endsWith("longest outage 501ms, at 9.000s without a fault");
+    }
+}
