@@ -143,7 +143,9 @@ final class RunSource {
         source.startWith(run.settings());
         var stored = source.read(run.source(), Map.of());
         var former = formerDefaults(run, stored);
-        source.startWith(former);
+        var settings = new LinkedHashMap<>(run.settings());
+        settings.putAll(former);
+        source.startWith(settings);
         var scenario =
                 (former.isEmpty() ? stored : source.read(run.source(), Map.of()))
                         .withSeed(run.seed());
