@@ -92,4 +92,13 @@ class CommandAssertionsTest {
                 .startsWith("INCONCLUSIVE  inline: app reported an assertion at")
                 .contains("that cannot be read");
     }
+
+    @Test
+    void aLastLineNeedsNoLineBreak() throws IOException {
+        assertThat(
+                        run(echo("always", true, true, false).replace("echo", "printf %s")
+                                        + FALLBACK)
+                                .summary())
+                .startsWith("VIOLATED");
+    }
 }

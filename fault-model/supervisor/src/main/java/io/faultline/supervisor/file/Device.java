@@ -15,6 +15,7 @@ public final class Device extends OpenFileDescription {
     private final FileType type;
     private final IntFunction<byte[]> source;
     private final Consumer<byte[]> sink;
+    private boolean isInLine;
 
     private Device(FileType type, int flags, IntFunction<byte[]> source, Consumer<byte[]> sink) {
         super(flags);
@@ -35,7 +36,8 @@ public final class Device extends OpenFileDescription {
         return new Device(FileType.PIPE, OpenFlags.WRITE_ONLY, _ -> new byte[0], sink);
     }
 
-    /// A regular file whose contents go to a reader, and which therefore stays empty.
+    /// A regular file whose lines go to a reader, and which therefore stays empty. Closing it ends
+    /// the last line.
     public static Device log(int flags, Consumer<byte[]> sink) {
         return new Device(FileType.REGULAR, flags, _ -> new byte[0], sink);
     }
@@ -58,7 +60,16 @@ public final class Device extends OpenFileDescription {
     @Override
     public int write(byte[] data) {
         sink.accept(data);
+        isInLine = data.length == 0 ? isInLine : data[data.length - 1] != '\n';
         return data.length;
+    }
+
+    @Override
+    protected void closed() {
+        super.closed();
+        if (isLog(this) && isInLine) {
+            sink.accept(new byte[] {'\n'});
+        }
     }
 
     @Override
