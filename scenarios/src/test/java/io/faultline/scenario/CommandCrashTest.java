@@ -3,7 +3,7 @@ package io.faultline.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.model.observation.ProgramObserved.AssertionFailed;
-import io.faultline.model.observation.ProgramObserved.FatalSignal;
+import io.faultline.model.observation.ProgramObserved.ProcessCrashed;
 import io.faultline.model.observation.ProgramObserved.UncaughtException;
 
 import org.junit.jupiter.api.BeforeAll;
@@ -49,7 +49,7 @@ class CommandCrashTest {
         names.forEach(name -> found.put(name, new ArrayList<>()));
         var trace = InlineRuns.run("programs:\n%sphases: { chaos: 4s }\n", programs).trace();
         for (var entry :
-                trace.only(UncaughtException.class, AssertionFailed.class, FatalSignal.class)) {
+                trace.only(UncaughtException.class, AssertionFailed.class, ProcessCrashed.class)) {
             found.get(names.get(Integer.parseInt(entry.actor().substring("host".length()))))
                     .add(
                             switch (entry.what()) {
@@ -58,7 +58,7 @@ class CommandCrashTest {
                                                 .formatted(
                                                         it.thread().split(" ")[0], it.exception());
                                 case AssertionFailed it -> "assertion: " + it.exception();
-                                default -> ((FatalSignal) entry.what()).signal();
+                                default -> ((ProcessCrashed) entry.what()).cause();
                             });
         }
         return found;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.faultline.report.Result;
 import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.Judgement;
 import io.faultline.scenario.service.ServiceKind;
 
 import org.junit.jupiter.api.BeforeAll;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -134,5 +136,82 @@ class ObservabilityTest {
                         "nothing was found; not looked for: exceptions and failed assertions in"
                             + " helper; the disabled assert statements of app; deadlocks and stuck"
                             + " threads in helper; the diagnoses of models, such as metastable");
+    }
+
+    private static boolean isAccepted(String section) {
+        try {
+            InlineRuns.scenario(
+                    "programs: { app: %s }\nphases: { chaos: 1s }\n%s",
+                    HOSTS.get("shell"), section);
+            return true;
+        } catch (ScenarioException _) {
+            return false;
+        }
+    }
+
+    private static String accepted(Set<String> names, String entry, String section) {
+        return names.stream()
+                .sorted()
+                .map(entry::formatted)
+                .filter(it -> isAccepted(section.formatted(it)))
+                .collect(Collectors.joining(", "));
+    }
+
+    /// A new check or metric that holds here must be added to the list, or made inconclusive.
+    @Test
+    void ofAllChecksAndMetricsOnlyThoseOfTheSimulatorHoldOnASilentCommand() {
+        var names = Judge.VOCABULARY;
+
+        var result =
+                InlineRuns.run(
+                        "programs: { app: %s }\n"
+                                + "phases: { chaos: 1s }\n"
+                                + "expect: { always: [%s], never: [%s], eventually: [%s] }\n"
+                                + "thresholds: { %s }",
+                        HOSTS.get("shell"),
+                        accepted(names.always(), "'%s'", "expect: { always: [%s] }"),
+                        accepted(names.never(), "'%s'", "expect: { never: [%s] }"),
+                        accepted(
+                                names.eventually(),
+                                "{ %s: { within: 0s } }",
+                                "expect: { eventually: [%s] }"),
+                        Stream.of("%s: ['max<9s']", "%s: ['<1']")
+                                .map(threshold ->
+                                        accepted(names.metrics(), threshold, "thresholds: { %s }"))
+                                .filter(it -> !it.isEmpty())
+                                .collect(Collectors.joining(", ")));
+
+        assertThat(result.verdict().judgements())
+                .filteredOn(it -> it.answer() == Answer.HELD)
+                .map(Judgement::name)
+                .containsExactlyInAnyOrder(
+                        "never anything",
+                        "never message-lost",
+                        "never unplanned-exit",
+                        "never unreached-address",
+                        "eventually programs-up",
+                        "lines.printed <1",
+                        "messages.delivered <1",
+                        "messages.dropped <1",
+                        "requests.answered <1",
+                        "time-monotone");
+    }
+
+    @Test
+    void theLostPacketsOfACommandAreRecorded() {
+        var result =
+                InlineRuns.run(
+                        """
+                        programs:
+                          app: { command: [bash, -c, "sleep 1; echo >/dev/udp/db/9; sleep 9"]%s
+                          db: %s
+                        phases: { chaos: 3s }
+                        faults: [{ at: 100ms, for: 2s, isolation: { nodes: [db] } }]
+                        expect: { never: [message-lost] }
+                        """,
+                        IN, HOSTS.get("shell"));
+
+        assertThat(InlineRuns.judgement(result, "never message-lost").answer())
+                .isEqualTo(Answer.VIOLATED);
     }
 }

@@ -82,4 +82,25 @@ class UnplannedExitTest {
         assertThat(InlineRuns.judgement(result, "never unplanned-exit").finding())
                 .contains("app had a process of bash crash with SIGSEGV");
     }
+
+    @ParameterizedTest
+    @CsvSource({"2, 1", "0, 0"})
+    void aWorkerThatItsParentRestartsIsUnplannedButAProbeIsNot(int lifetime, int exitCode) {
+        ServerScenarios.assumeSupervisor();
+        InstalledPrograms.assume("python3");
+
+        var result =
+                InlineRuns.run(
+                        """
+                        programs:
+                          app:
+                            command: [sh, -c, "python3 -c 'import socket, time; socket.socket(); time.sleep(%s); exit(1)'; sleep 9"]
+                            directory: src/test/resources/crashes
+                        phases: { chaos: 3s }
+                        expect: { never: [unplanned-exit] }
+                        """,
+                        lifetime);
+
+        assertThat(result.verdict().exitCode()).isEqualTo(exitCode);
+    }
 }

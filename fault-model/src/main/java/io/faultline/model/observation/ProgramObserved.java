@@ -20,10 +20,12 @@ public sealed interface ProgramObserved extends OfPart {
     record ProgramExited(int code) implements ProgramObserved {}
 
     @Definition(
-            "a process of a native program, which runs `executable`, is ended by a `signal` that"
-                    + " reports an error, such as SIGSEGV or SIGABRT")
-    @Sentence(about = TRUTH, value = "has a process of {executable} that crashes with {signal}")
-    record FatalSignal(String executable, String signal) implements ProgramObserved {}
+            "a process of a native program, which runs `executable`, is ended by a signal that"
+                + " reports an error, or is a long-lived child process of Node.js, Python or Go"
+                + " that has used TCP and exits with an error; `cause` is as in `SIGSEGV` or `exit"
+                + " code 1`")
+    @Sentence(about = TRUTH, value = "has a process of {executable} that crashes with {cause}")
+    record ProcessCrashed(String executable, String cause) implements ProgramObserved {}
 
     @Definition("a program prints `line`; `error` is true if it went to standard error")
     record Printed(String line, boolean error) implements ProgramObserved, TextLine {

@@ -112,6 +112,10 @@ abstract class HostedProcess extends Guest {
         new Annotation<>(entry, value).addTo(Simulation.current("a program").trace());
     }
 
+    boolean isAskedToStop() {
+        return isTerminated || host().isLeaving();
+    }
+
     /// Attaches a value to the latest start, in place of any earlier one.
     void annotateStart(Object value) {
         annotate(started, value);
@@ -213,7 +217,7 @@ abstract class HostedProcess extends Guest {
             return;
         }
         var exit = observe(new ProgramExited(code));
-        if (isTerminated || host().isLeaving()) {
+        if (isAskedToStop()) {
             annotate(exit, new RequestedExit());
         }
         if (host().isLeaving()) {

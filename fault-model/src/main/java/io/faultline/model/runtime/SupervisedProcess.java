@@ -100,9 +100,17 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
     ProcessObserver executed(Path file) {
         return new CrashObserver(
                 file,
-                used -> {
-                    executables = executables.and(used);
-                    annotateStart(executables);
+                new CrashObserver.Host() {
+                    @Override
+                    public void ran(Executables more) {
+                        executables = executables.and(more);
+                        annotateStart(executables);
+                    }
+
+                    @Override
+                    public boolean isStopping() {
+                        return isAskedToStop();
+                    }
                 });
     }
 

@@ -14,7 +14,9 @@ public interface ProcessObserver {
     void openedSocket();
 
     /// The process has called `exit`.
-    void exited(int code);
+    ///
+    /// @param isFirst whether it is the first process, whose exit ends its host
+    void exited(int code, boolean isFirst);
 
     /// A signal has ended the process. The end of its host does not count.
     void killed(int signal);

@@ -180,7 +180,7 @@ final class ProcessTable {
     void end(GuestProcess process, int status) {
         kill(process, status);
         if ((status & SIGNAL_BITS) == 0) {
-            process.observer.exited(status >> Byte.SIZE);
+            process.observer.exited(status >> Byte.SIZE, process == first);
         } else {
             process.observer.killed(status & SIGNAL_BITS);
         }

@@ -18,11 +18,11 @@ import io.faultline.model.observation.ProgramObserved;
 import io.faultline.model.observation.ProgramObserved.AgentStarted;
 import io.faultline.model.observation.ProgramObserved.AntithesisOutput;
 import io.faultline.model.observation.ProgramObserved.AssertionFailed;
-import io.faultline.model.observation.ProgramObserved.FatalSignal;
 import io.faultline.model.observation.ProgramObserved.NativeCodeUsed;
 import io.faultline.model.observation.ProgramObserved.PortClosed;
 import io.faultline.model.observation.ProgramObserved.PortOpened;
 import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.model.observation.ProgramObserved.ProcessCrashed;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.model.observation.ProgramObserved.ProgramHung;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
@@ -209,8 +209,8 @@ public final class MergedLog {
                     event(entry, INFO, start == 1 ? "started" : RESTARTED);
             case ProgramExited(int code) ->
                     event(entry, code == 0 ? INFO : ERROR, "exited with code " + code);
-            case FatalSignal(var executable, var signal) ->
-                    event(entry, ERROR, executable + " crashed with " + signal);
+            case ProcessCrashed(var executable, var cause) ->
+                    event(entry, ERROR, executable + " crashed with " + cause);
             case PortOpened(int port) -> event(entry, INFO, "listening on port " + port);
             case PortClosed(int port) -> event(entry, INFO, "closed port " + port);
             case ThreadStuck(var thread, var why) ->

@@ -3,7 +3,7 @@ package io.faultline.report.program;
 import io.faultline.kernel.Trace;
 import io.faultline.model.history.Operation;
 import io.faultline.model.observation.ProgramObserved.AssertionFailed;
-import io.faultline.model.observation.ProgramObserved.FatalSignal;
+import io.faultline.model.observation.ProgramObserved.ProcessCrashed;
 import io.faultline.model.observation.ProgramObserved.UncaughtException;
 import io.faultline.model.observation.SocketObserved.ConnectionDisrupted;
 import io.faultline.model.observation.SocketObserved.ConnectionFailed;
@@ -95,7 +95,10 @@ record PossibleCauses(ProgramRun run, Trace.Entry witness) {
         var kinds = new LinkedHashMap<String, Line>();
         for (var entry :
                 run.trace()
-                        .only(UncaughtException.class, AssertionFailed.class, FatalSignal.class)) {
+                        .only(
+                                UncaughtException.class,
+                                AssertionFailed.class,
+                                ProcessCrashed.class)) {
             if (entry.index() < witness.index() && kinds.size() < CRASHES) {
                 var text =
                         switch (entry.what()) {
@@ -103,9 +106,9 @@ record PossibleCauses(ProgramRun run, Trace.Entry witness) {
                                     "uncaught " + withFrame(it.exception(), it.stack());
                             case AssertionFailed it -> withFrame(it.exception(), it.stack());
                             default ->
-                                    ((FatalSignal) entry.what()).executable()
+                                    ((ProcessCrashed) entry.what()).executable()
                                             + " crashed with "
-                                            + ((FatalSignal) entry.what()).signal();
+                                            + ((ProcessCrashed) entry.what()).cause();
                         };
                 kinds.putIfAbsent(
                         LogTemplate.of(text),

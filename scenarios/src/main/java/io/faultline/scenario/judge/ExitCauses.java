@@ -2,8 +2,8 @@ package io.faultline.scenario.judge;
 
 import io.faultline.kernel.Trace;
 import io.faultline.model.observation.ProgramObserved.AssertionFailed;
-import io.faultline.model.observation.ProgramObserved.FatalSignal;
 import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.model.observation.ProgramObserved.ProcessCrashed;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 import io.faultline.model.observation.ProgramObserved.UncaughtException;
 import io.faultline.report.program.LogLevel;
@@ -44,7 +44,7 @@ final class ExitCauses {
         switch (entry.what()) {
             case ProgramStarted _ -> recent.remove(entry.actor());
             case Printed(var line, _) when isSentence(line) -> keep(entry);
-            case UncaughtException _, AssertionFailed _, FatalSignal _ -> keep(entry);
+            case UncaughtException _, AssertionFailed _, ProcessCrashed _ -> keep(entry);
             default -> {}
         }
     }
@@ -78,18 +78,28 @@ final class ExitCauses {
                 latest.stream()
                         .flatMap(it -> exception(it).stream())
                         .findFirst()
-                        .or(() -> lines(latest).filter(LogLevel::isError).findFirst());
+                        .or(() -> lines(latest).filter(LogLevel::isError).findFirst())
+                        .or(() ->
+                                latest.stream()
+                                        .flatMap(it ->
+                                                it.what()
+                                                                instanceof
+                                                                ProcessCrashed(
+                                                                        var executable,
+                                                                        var cause)
+                                                        ? Stream.of(
+                                                                executable
+                                                                        + " crashed with "
+                                                                        + cause)
+                                                        : Stream.empty())
+                                        .findFirst());
         // A runtime ends its crash report with a footer, such as its version.
-        boolean endsWithCrash = !all.isEmpty() && !(all.getFirst().what() instanceof Printed);
-        return new Cause(
-                error,
-                lines(all)
+        var last =
+                all.stream()
+                        .filter(it -> !(it.what() instanceof ProcessCrashed))
                         .findFirst()
-                        .filter(it ->
-                                !error.equals(Optional.of(it))
-                                        && (!endsWithCrash
-                                                || all.getFirst().what() instanceof FatalSignal)),
-                crash);
+                        .flatMap(it -> lines(List.of(it)).findFirst());
+        return new Cause(error, last.filter(it -> !error.equals(Optional.of(it))), crash);
     }
 
     private static Stream<String> lines(List<Trace.Entry> entries) {
@@ -102,7 +112,7 @@ final class ExitCauses {
         return switch (entry.what()) {
             case UncaughtException it -> Optional.of(it.exception());
             case AssertionFailed it -> Optional.of(it.exception());
-            case FatalSignal it -> Optional.of(it.executable() + " crashed with " + it.signal());
+            case ProcessCrashed _ -> Optional.empty();
             default ->
                     Optional.of(((Printed) entry.what()).line())
                             .filter(EXCEPTION.asMatchPredicate());

@@ -17,10 +17,10 @@ import io.faultline.model.observation.Observed.NodeWiped;
 import io.faultline.model.observation.ProgramObserved;
 import io.faultline.model.observation.ProgramObserved.AntithesisOutput;
 import io.faultline.model.observation.ProgramObserved.AssertionFailed;
-import io.faultline.model.observation.ProgramObserved.FatalSignal;
 import io.faultline.model.observation.ProgramObserved.PortClosed;
 import io.faultline.model.observation.ProgramObserved.PortOpened;
 import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.model.observation.ProgramObserved.ProcessCrashed;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 import io.faultline.model.observation.ProgramObserved.SystemCallReturned;
@@ -56,7 +56,7 @@ enum HostKind {
             Set.of(
                     ProgramStarted.class,
                     ProgramExited.class,
-                    FatalSignal.class,
+                    ProcessCrashed.class,
                     Printed.class,
                     AntithesisOutput.class,
                     UnsupportedFeature.class,

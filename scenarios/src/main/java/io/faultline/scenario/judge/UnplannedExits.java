@@ -2,12 +2,13 @@ package io.faultline.scenario.judge;
 
 import io.faultline.kernel.Trace;
 import io.faultline.model.observation.ProgramObserved;
-import io.faultline.model.observation.ProgramObserved.FatalSignal;
+import io.faultline.model.observation.ProgramObserved.ProcessCrashed;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.model.runtime.RequestedExit;
 import io.faultline.report.text.Printable;
 import io.faultline.scenario.Judge;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -17,6 +18,7 @@ import java.util.Set;
 final class UnplannedExits {
 
     private static final int QUOTED = 300;
+    private static final Duration WRAPPER_DELAY = Duration.ofMillis(100);
 
     private final FinishedRun run;
     private final ExitCauses causes = new ExitCauses();
@@ -33,7 +35,7 @@ final class UnplannedExits {
     /// In order of time.
     static List<ProgramFinding> in(FinishedRun run) {
         var trace = run.trace();
-        if (!trace.has(ProgramExited.class) && !trace.has(FatalSignal.class)) {
+        if (!trace.has(ProgramExited.class) && !trace.has(ProcessCrashed.class)) {
             return List.of();
         }
         var exits = new UnplannedExits(run);
@@ -42,11 +44,11 @@ final class UnplannedExits {
     }
 
     private void read(Trace.Entry entry) {
-        if (entry.what() instanceof FatalSignal(var executable, var signal)) {
-            add(entry, "had a process of %s crash with %s".formatted(executable, signal));
+        if (entry.what() instanceof ProcessCrashed(var executable, var cause)) {
+            add(entry, "had a process of %s crash with %s".formatted(executable, cause));
         } else if (entry.what() instanceof ProgramExited(int code)
                 && isUnplanned(entry, code)
-                && !followsSignal(entry)) {
+                && !followsCrash(entry)) {
             add(entry, "exited with code " + code);
         }
         causes.read(entry);
@@ -56,14 +58,15 @@ final class UnplannedExits {
         return !requested.contains(exit.index()) && (code != 0 || servers.contains(exit.actor()));
     }
 
-    private boolean followsSignal(Trace.Entry exit) {
+    /// A wrapper such as `npm` or a shell exits right after its child.
+    private boolean followsCrash(Trace.Entry exit) {
         if (found.isEmpty()) {
             return false;
         }
         var last = found.getLast().witness();
-        return last.what() instanceof FatalSignal
+        return last.what() instanceof ProcessCrashed
                 && last.actor().equals(exit.actor())
-                && last.time().equals(exit.time());
+                && exit.time().since(last.time()).compareTo(WRAPPER_DELAY) <= 0;
     }
 
     private void add(Trace.Entry entry, String what) {

@@ -1,7 +1,7 @@
 package io.faultline.model.runtime.crash;
 
 import io.faultline.kernel.entity.Kronos;
-import io.faultline.model.observation.ProgramObserved.FatalSignal;
+import io.faultline.model.observation.ProgramObserved.ProcessCrashed;
 import io.faultline.supervisor.ProcessObserver;
 
 import java.nio.charset.StandardCharsets;
@@ -9,11 +9,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/// Records the uncaught exceptions, failed assertions and fatal signal of one native process in the
-/// trace.
+/// Records the uncaught exceptions, failed assertions and crash of one native process in the trace.
 public final class CrashObserver implements ProcessObserver {
 
     /// The signals that report an error of the process itself, by their numbers in `signal(7)`.
@@ -24,36 +22,51 @@ public final class CrashObserver implements ProcessObserver {
 
     private static final int SIGNALLED = 128;
 
+    /// A child that exits sooner, in nanoseconds, may be a probe whose exit code is its result.
+    private static final long WORKER_LIFETIME = 1_000_000_000;
+
     /// The message of `assert(3)` in glibc and musl, which then abort the process.
     private static final Pattern C_ASSERTION =
             Pattern.compile("(?m)Assertion `.*' failed\\.$|^Assertion failed: .*");
 
     private final String executable;
     private final LanguageRuntime runtime;
-    private final Consumer<Executables> used;
+    private final Host host;
+    private final long started = Kronos.currentTime();
     private final CrashReader reader;
     private byte[] lastError = {};
     private boolean hasOpenedSocket;
 
+    /// What the observers of one host's processes share.
+    public interface Host {
+
+        /// Adds to the executables that the host has run.
+        void ran(Executables executables);
+
+        /// Whether its program has been asked to stop.
+        boolean isStopping();
+    }
+
     /// @param file the real path of the executable
-    /// @param used receives what the process adds to the executables of its host
-    public CrashObserver(Path file, Consumer<Executables> used) {
-        this(file.getFileName().toString(), LanguageRuntime.of(file), used);
+    public CrashObserver(Path file, Host host) {
+        this(file.getFileName().toString(), LanguageRuntime.of(file), host);
         if (runtime != LanguageRuntime.OTHER) {
-            used.accept(new Executables(Set.of(runtime), Set.of()));
+            host.ran(new Executables(Set.of(runtime), Set.of()));
         }
     }
 
-    private CrashObserver(String executable, LanguageRuntime runtime, Consumer<Executables> used) {
+    private CrashObserver(String executable, LanguageRuntime runtime, Host host) {
         this.executable = executable;
         this.runtime = runtime;
-        this.used = used;
+        this.host = host;
         reader = runtime.reader(report -> Kronos.observe(report.observation()));
     }
 
     @Override
     public ProcessObserver forked() {
-        return new CrashObserver(executable, runtime, used);
+        var child = new CrashObserver(executable, runtime, host);
+        child.hasOpenedSocket = hasOpenedSocket;
+        return child;
     }
 
     @Override
@@ -69,15 +82,23 @@ public final class CrashObserver implements ProcessObserver {
     @Override
     public void openedSocket() {
         if (runtime == LanguageRuntime.OTHER && !hasOpenedSocket) {
-            hasOpenedSocket = true;
-            used.accept(new Executables(Set.of(), Set.of(executable)));
+            host.ran(new Executables(Set.of(), Set.of(executable)));
         }
+        hasOpenedSocket = true;
     }
 
     @Override
-    public void exited(int code) {
-        if (code != 0) {
-            reader.failed(code);
+    public void exited(int code, boolean isFirst) {
+        if (code == 0) {
+            return;
+        }
+        reader.failed(code);
+        boolean isWorker =
+                runtime != LanguageRuntime.OTHER
+                        && hasOpenedSocket
+                        && Kronos.currentTime() - started >= WORKER_LIFETIME;
+        if (isWorker && !isFirst && !host.isStopping()) {
+            Kronos.observe(new ProcessCrashed(executable, "exit code " + code));
         }
     }
 
@@ -93,6 +114,6 @@ public final class CrashObserver implements ProcessObserver {
                 .findFirst()
                 .map(line -> new CrashReport(CrashReport.MAIN_THREAD, line, List.of(), true))
                 .ifPresent(report -> Kronos.observe(report.observation()));
-        Kronos.observe(new FatalSignal(executable, FATAL.get(signal)));
+        Kronos.observe(new ProcessCrashed(executable, FATAL.get(signal)));
     }
 }
