@@ -56,23 +56,28 @@ final class MissingWrites {
         return behind(result).map(lacking -> ofLoss(result, lacking)).orElse(result);
     }
 
-    /// The setting that gives writes more time, unless the loss is certain or the result names it.
+    /// Names the setting that gives writes more time, unless the loss is certain or the run has
+    /// waited.
     Optional<Note> remedy(List<Judgement> results) {
         return results.stream()
-                .filter(it -> CHECKS.contains(it.check()))
+                .filter(it -> CHECKS.contains(it.check()) && !isDeferred())
                 .flatMap(it -> behind(it).stream())
-                .filter(it ->
-                        !it.hasLostStoredWrite()
-                                && isOverHttp(it)
-                                && run.settling().isZero()
-                                && !isStuck(it))
+                .filter(it -> !it.hasLostStoredWrite() && isOverHttp(it))
                 .findFirst()
-                .map(_ ->
+                .map(it ->
                         new Note(
                                 "final read",
-                                "the missing writes count as lost; if the service stores writes in"
-                                        + " the background, set clients.settleWithin to wait for"
-                                        + " them"));
+                                (hasNothingSinceFaults(it)
+                                                ? "no write since the last fault has arrived, so"
+                                                        + " they are lost, or a worker is stuck"
+                                                : "the missing writes count as lost")
+                                        + "; if the service stores writes in the background, set"
+                                        + " clients.settleWithin to wait for them"));
+    }
+
+    /// Whether the service is known to store writes after it has acknowledged them.
+    private boolean isDeferred() {
+        return !run.settling().isZero() || run.clients().requests().defersWrites();
     }
 
     /// The reads whose last list lacks the writes that a violation is about.
@@ -109,7 +114,7 @@ final class MissingWrites {
                     result.witness());
         }
         var waited = Quantity.time(run.scenario().phases().verify().toNanos());
-        if (isStuck(lacking)) {
+        if (isDeferred() && hasNothingSinceFaults(lacking)) {
             return result.withFinding(
                     result.finding()
                             + "; the service is stuck: no write since the last fault has arrived in %s of final reads (clients.settleWithin extends them)"
@@ -118,7 +123,7 @@ final class MissingWrites {
         return result.withFinding(
                 result.finding()
                         + cap(lacking)
-                        + (run.settling().isZero()
+                        + (!isDeferred()
                                 ? ""
                                 : "; lost: still absent after %s of final reads (clients.settleWithin extends them)"
                                         .formatted(waited)));
@@ -156,7 +161,7 @@ final class MissingWrites {
     }
 
     /// Whether all writes are missing that were made after the last fault, and there are some.
-    private boolean isStuck(FinalReads lacking) {
+    private boolean hasNothingSinceFaults(FinalReads lacking) {
         int lastFault = -1;
         for (var entry : run.trace().only(FaultInjected.class, FaultHealed.class)) {
             lastFault = entry.index();
