@@ -18,16 +18,19 @@ import java.util.stream.Stream;
 /// although the writes went on. A worker that has stopped working logs no error.
 final class SilentHosts {
 
-    /// The fewest lines, and the fewest writes among them, that show a pattern.
+    /// The fewest steps that show a pattern, and the most writes for each.
     private static final int PATTERN = 5;
 
-    /// A silence counts if this many lines were due in it, and it spans as many writes.
+    private static final int SPARSEST = 4;
+
+    /// A silence counts if this many lines were due in it.
     private static final int DUE = 3;
 
     private static final int DISTINCT = 10_000;
     private static final int SHOWN = 2;
 
-    private record Series(int first, LogLine last, int count) {}
+    /// @param steps how many of its lines were the first since a write; a burst is one step
+    private record Series(int first, LogLine last, int count, int steps) {}
 
     private final SimTime failure;
     private final Set<String> clients;
@@ -63,12 +66,17 @@ final class SilentHosts {
         if (series.size() < DISTINCT || series.containsKey(key)) {
             series.merge(
                     key,
-                    new Series(line.entry(), line, 1),
-                    (before, _) -> new Series(before.first, line, before.count + 1));
+                    new Series(line.entry(), line, 1, 1),
+                    (before, _) -> extended(before, line));
         }
     }
 
-    /// Each host is judged by its most frequent line.
+    private Series extended(Series before, LogLine line) {
+        boolean isStep = writesAfter(before.last.entry()) > writesAfter(line.entry());
+        return new Series(before.first, line, before.count + 1, before.steps + (isStep ? 1 : 0));
+    }
+
+    /// Each host is judged by its most regular line.
     Stream<Line> lines() {
         var usual = new LinkedHashMap<String, Series>();
         series.values()
@@ -76,17 +84,16 @@ final class SilentHosts {
                         usual.merge(
                                 it.last.host(),
                                 it,
-                                (one, other) -> other.count > one.count ? other : one));
+                                (one, other) -> other.steps > one.steps ? other : one));
         return usual.values().stream().filter(this::hasStopped).limit(SHOWN).map(this::line);
     }
 
     private boolean hasStopped(Series lines) {
         int during = writesAfter(lines.first) - writesAfter(lines.last.entry());
         int after = writesAfter(lines.last.entry());
-        return lines.count >= PATTERN
-                && during >= PATTERN
-                && after >= DUE
-                && (long) after * lines.count > (long) DUE * during;
+        return lines.steps >= PATTERN
+                && during <= SPARSEST * lines.steps
+                && (long) after * lines.steps >= (long) DUE * during;
     }
 
     private int writesAfter(int entry) {
