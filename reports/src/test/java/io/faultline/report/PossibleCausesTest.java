@@ -7,6 +7,8 @@ import io.faultline.report.program.Evidence;
 import io.faultline.report.program.Evidence.Lines;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
 import java.util.Optional;
@@ -115,6 +117,26 @@ class PossibleCausesTest {
                                         .orElseThrow()
                                         .lines(5, "")))
                 .containsPattern("kill of db at 1.000s +no outage +0\n")
-                .endsWith("longest outage 501ms, at 9.000s without a fault");
+                .endsWith("longest outage 501ms, at 9.000s while no fault was active");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, true", "10, false"})
+    void aHostFallsSilentOnlyIfItsLinesKeptStepWithTheWrites(
+            int writesPerBurst, boolean isReported) {
+        var trace = new ProgramTrace("worker", "client");
+        for (int i = 0; i < 60; i++) {
+            trace.print(100 * i, "client", "call %1$s: add jobs job-%1$s".formatted(i))
+                    .print(100 * i + 1, "client", "call %s returned".formatted(i));
+            for (int line = 0; i < 20 && i % writesPerBurst == 0 && line < writesPerBurst; line++) {
+                trace.print(100 * i + 2, "worker", "done " + line);
+            }
+        }
+        trace.print(9000, "client", "wrong total").violates("no printed");
+
+        assertThat(
+                        texts(evidence(trace).causes()).stream()
+                                .anyMatch(it -> it.startsWith("worker fell silent")))
+                .isEqualTo(isReported);
     }
 }

@@ -21,13 +21,16 @@ import java.util.stream.Collectors;
 ///
 /// Outages are tracked separately for each client's reads and writes, from the start of a failed or
 /// unusually slow call until the next success. An outage is attributed to the faults that overlap
-/// it, or else to the last earlier one unless the client has had a success since that ended.
+/// it, or else to the last earlier one unless the client has long recovered from it.
 final class ClientImpact {
 
     /// A call is unusually slow if it takes this many times the median, and at least [#NOTICEABLE].
     private static final int SLOW = 10;
 
     private static final long NOTICEABLE = Duration.ofMillis(100).toNanos();
+
+    /// For this long after a fault, calls may still fail on the connections that it has broken.
+    private static final long AFTERMATH = Duration.ofSeconds(2).toNanos();
 
     /// @param isOver whether a success ended it
     /// @param failures when its failed calls ended
@@ -185,7 +188,7 @@ final class ClientImpact {
                                                 ? ""
                                                 : ", at "
                                                         + Timestamps.at(it.from)
-                                                        + " without a fault"))
+                                                        + " while no fault was active"))
                         .orElse("no outage");
         return new ImpactTable(
                 faults.stream().map(this::row).toList(), List.of(availability + "; " + longest));
@@ -195,7 +198,9 @@ final class ClientImpact {
         return fault.distance(outage.from, outage.to) == 0
                 || faults.stream().noneMatch(other -> other.distance(outage.from, outage.to) == 0)
                         && isLatest(fault, outage.from)
-                        && !hasRecovered(outage.client, fault.to().orElseThrow(), outage.from);
+                        && (fault.distance(outage.from, outage.to) <= AFTERMATH
+                                || !hasRecovered(
+                                        outage.client, fault.to().orElseThrow(), outage.from));
     }
 
     /// Whether a client made a successful call within a period.
