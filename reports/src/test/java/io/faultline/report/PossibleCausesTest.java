@@ -139,4 +139,29 @@ class PossibleCausesTest {
                                 .anyMatch(it -> it.startsWith("worker fell silent")))
                 .isEqualTo(isReported);
     }
+
+    @Test
+    void aFaultThatBeginsDuringAnOutageIsChargedOnlyWithTheRest() {
+        var trace =
+                new ProgramTrace("db", "client")
+                        .down(1000, "kill", "db")
+                        .print(1100, "client", "call 1: write x 1")
+                        .down(4000, "crash", "db")
+                        .print(5100, "client", "call 1 has no answer: timeout")
+                        .print(5100, "client", "call 2: write x 2")
+                        .print(5100, "client", "call 2 returned");
+
+        assertThat(
+                        String.join(
+                                "\n",
+                                trace.result()
+                                        .programs()
+                                        .orElseThrow()
+                                        .impact()
+                                        .orElseThrow()
+                                        .lines(5, "")))
+                .containsPattern("kill of db at 1.000s +4.000s")
+                .containsPattern("crash of db at 4.000s +1.100s")
+                .endsWith("longest outage 4.000s");
+    }
 }

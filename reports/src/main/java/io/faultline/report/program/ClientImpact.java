@@ -213,6 +213,18 @@ final class ClientImpact {
                                 && !run.end(it).isAfter(to));
     }
 
+    /// The nanoseconds of an outage that count for a fault: all for the first that explains it, and
+    /// for a later one those since it began.
+    private long share(InjectedFault fault, Outage outage) {
+        boolean isFirst =
+                faults.stream()
+                        .takeWhile(it -> !it.equals(fault))
+                        .noneMatch(it -> explains(it, outage));
+        return isFirst
+                ? outage.nanos()
+                : Math.min(outage.nanos(), outage.to.since(fault.from()).toNanos());
+    }
+
     private ImpactTable.Row row(InjectedFault fault) {
         var own = outages.stream().filter(it -> explains(fault, it)).toList();
         long failed =
@@ -225,7 +237,7 @@ final class ClientImpact {
                 own.stream().anyMatch(it -> !it.isOver)
                         ? "not seen"
                         : own.stream()
-                                .map(Outage::nanos)
+                                .map(it -> share(fault, it))
                                 .max(Comparator.naturalOrder())
                                 .map(it -> Quantity.time(it))
                                 .orElse("no outage");
