@@ -261,7 +261,7 @@ class FailureCausesTest {
     }
 
     @Test
-    void aSearchNamesTheKindsOfFaultThatNoSeedExercised() {
+    void aSearchNamesTheKindsOfFaultThatNoSeedExercised() throws IOException {
         var search =
                 Cli.run(
                         "search",
@@ -272,5 +272,7 @@ class FailureCausesTest {
                         "--set=swarm={ faults: 1, kinds: [pause, graceful-stop] }");
 
         assertThat(search.out()).containsPattern("\\nnot exercised  (pause|graceful-stop)\\n");
+        assertThat(Files.readString(folder.resolve("few/summary.json")))
+                .containsPattern("\"notExercised\": ?\\[\\s*\"(pause|graceful-stop)\"\\s*]");
     }
 }

@@ -102,7 +102,7 @@ class FormatsTest {
         documented.stream().filter(row -> row.startsWith("withoutFaults.")).forEach(found::add);
         // Only a search of programs has these; FailureCausesTest checks them.
         documented.stream()
-                .filter(List.of("log.*", "groups[].logLine.*")::contains)
+                .filter(List.of("log.*", "groups[].logLine.*", "coverage.notExercised[]")::contains)
                 .forEach(found::add);
         // Only a guided search has these; GuidedSearchTest checks them.
         documented.stream()
