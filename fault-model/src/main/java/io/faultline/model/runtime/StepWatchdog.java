@@ -20,7 +20,7 @@ final class StepWatchdog {
     /// A blocked thread wakes now and then, but uses less than this between two samples.
     private static final long IDLE = 1_000_000;
 
-    /// The samples after which an idle thread counts as blocked, and as blocked for good.
+    /// The samples after which an idle thread counts as blocked, and as permanently blocked.
     private static final int BLOCKED_SAMPLES = 2;
 
     private static final int ABANDONED_SAMPLES = 10;
