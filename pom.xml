@@ -21,6 +21,7 @@
     <module>.mvn</module>
     <module>simulation-kernel/weaver</module>
     <module>simulation-kernel</module>
+    <module>fault-model/linux</module>
     <module>fault-model/jvm</module>
     <module>fault-model/supervisor</module>
     <module>fault-model</module>
@@ -109,6 +110,7 @@
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>io.faultline</groupId><artifactId>faultline-kernel</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.faultline</groupId><artifactId>faultline-linux</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.faultline</groupId><artifactId>faultline-jvm</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.faultline</groupId><artifactId>faultline-supervisor</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.faultline</groupId><artifactId>faultline-model</artifactId><version>${project.version}</version></dependency>

@@ -18,6 +18,7 @@
 
   <dependencies>
     <dependency><groupId>io.faultline</groupId><artifactId>faultline-kernel</artifactId></dependency>
+    <dependency><groupId>io.faultline</groupId><artifactId>faultline-linux</artifactId></dependency>
     <dependency><groupId>io.faultline</groupId><artifactId>faultline-jvm</artifactId></dependency>
     <dependency><groupId>io.faultline</groupId><artifactId>faultline-supervisor</artifactId></dependency>
   </dependencies>

@@ -17,6 +17,7 @@
   </properties>
 
   <dependencies>
+    <dependency><groupId>io.faultline</groupId><artifactId>faultline-linux</artifactId></dependency>
     <dependency><groupId>io.faultline</groupId><artifactId>faultline-jvm</artifactId></dependency>
     <dependency><groupId>io.faultline</groupId><artifactId>faultline-supervisor</artifactId></dependency>
     <dependency><groupId>io.faultline</groupId><artifactId>faultline-reports</artifactId></dependency>

@@ -12,6 +12,10 @@
   <artifactId>faultline-jvm</artifactId>
   <description>The JDK patch that runs unmodified applications in virtual time</description>
 
+  <dependencies>
+    <dependency><groupId>io.faultline</groupId><artifactId>faultline-linux</artifactId></dependency>
+  </dependencies>
+
   <build>
     <plugins>
       <!-- This module has no entities, so it need not wait for the weaver. -->
@@ -38,7 +42,7 @@
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-XX:+UseSerialGC</argument>
                 <argument>--class-path</argument>
-                <argument>${project.build.outputDirectory}</argument>
+                <classpath/>
                 <argument>src/jdk/Compile.java</argument>
                 <argument>${project.build.directory}</argument>
               </arguments>

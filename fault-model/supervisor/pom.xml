@@ -13,7 +13,7 @@
   <description>Runs unmodified Linux programs in virtual time, under ptrace and seccomp</description>
 
   <dependencies>
-    <dependency><groupId>io.faultline</groupId><artifactId>faultline-jvm</artifactId></dependency>
+    <dependency><groupId>io.faultline</groupId><artifactId>faultline-linux</artifactId></dependency>
   </dependencies>
 
   <build>

@@ -1,3 +1,4 @@
+import io.faultline.linux.Errno;
 import io.faultline.model.runtime.patch.PatchedJdk;
 
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.lang.classfile.attribute.InnerClassesAttribute;
 import java.lang.constant.ConstantDescs;
 import java.lang.reflect.AccessFlag;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,10 +34,12 @@ import javax.tools.ToolProvider;
 /// for the tests, which fails if a replacement matches nothing in the installed JDK.
 class Compile {
 
-    /// The package through which the added classes talk to the rest of Faultline.
+    /// The packages through which the added classes talk to the rest of Faultline.
     private static final String COMMON = "io/faultline/jdk";
 
-    public static void main(String[] args) throws IOException {
+    private static final String LINUX = "io/faultline/linux";
+
+    public static void main(String[] args) throws IOException, URISyntaxException {
         var target = Path.of(args[0]);
         var sources = Path.of("src/jdk/java");
         var classes = target.resolve("classes");
@@ -46,11 +50,13 @@ class Compile {
             open(sources.relativize(folder).toString(), opened);
         }
         var to = classes.resolve("java.base");
+        var linux =
+                Path.of(Errno.class.getProtectionDomain().getCodeSource().getLocation().toURI());
         var options =
                 new ArrayList<>(
                         List.of(
                                 "--patch-module",
-                                "java.base=" + opened + ":" + sources + ":" + classes,
+                                "java.base=" + opened + ":" + sources + ":" + classes + ":" + linux,
                                 "-d",
                                 to.toString(),
                                 "-parameters",
@@ -67,10 +73,9 @@ class Compile {
         if (code != 0) {
             System.exit(code);
         }
-        for (var file : files(classes.resolve(COMMON), ".class")) {
-            var copy = to.resolve(classes.relativize(file).toString());
-            Files.createDirectories(copy.getParent());
-            Files.write(copy, Files.readAllBytes(file));
+        copy(classes, COMMON, to);
+        try (var jar = Files.isDirectory(linux) ? null : FileSystems.newFileSystem(linux)) {
+            copy(jar == null ? linux : jar.getPath("/"), LINUX, to);
         }
         Files.write(
                 to.resolve("classes"),
@@ -87,6 +92,17 @@ class Compile {
                 PatchedJdk.optionsFor(jdk.toAbsolutePath()).stream()
                         .map(option -> '"' + option.replace("\\", "\\\\") + '"')
                         .toList());
+    }
+
+    /// Copies the classes of a package, without its subpackages.
+    private static void copy(Path from, String folder, Path to) throws IOException {
+        var copies = Files.createDirectories(to.resolve(folder));
+        try (var all = Files.list(from.resolve(folder))) {
+            for (var file : all.filter(it -> it.toString().endsWith(".class")).toList()) {
+                Files.write(
+                        copies.resolve(file.getFileName().toString()), Files.readAllBytes(file));
+            }
+        }
     }
 
     private static void empty(Path folder) throws IOException {

@@ -1,10 +1,10 @@
 package java.io;
 
-import io.faultline.jdk.Disk.SyncMode;
-import io.faultline.jdk.Errno;
-import io.faultline.jdk.HostFileSystem;
 import io.faultline.jdk.InPlaceOf;
 import io.faultline.jdk.Platform;
+import io.faultline.linux.Disk.SyncMode;
+import io.faultline.linux.Errno;
+import io.faultline.linux.HostFileSystem;
 
 import sun.nio.ch.ProcessDisk;
 import sun.nio.fs.EntryCalls;
@@ -94,9 +94,10 @@ public final class FileNames {
         }
         var entry = entry(file);
         return !isForeign(entry)
-                && !EntryCalls.lacksRoomForDirectory(entry.getPath())
-                && EntryCalls.create(
-                        entry.getPath(), () -> ((UnixFileSystem) system).createDirectory0(entry));
+                && EntryCalls.makeDirectory(
+                                entry.getPath(),
+                                () -> ((UnixFileSystem) system).createDirectory0(entry))
+                        == 0;
     }
 
     @InPlaceOf(FileSystem.class)
@@ -119,29 +120,26 @@ public final class FileNames {
         DeleteOnExitHook.runHooks();
     }
 
-    /// Notifies the disk and watch services if a call has changed the attributes of a file.
-    private static boolean modified(File real, boolean hasSucceeded) {
-        if (hasSucceeded) {
-            ProcessDisk.attributesChanged(real.getPath());
-        }
-        return hasSucceeded;
-    }
-
     @InPlaceOf(UnixFileSystem.class)
     public static boolean setLastModifiedTime0(UnixFileSystem system, File file, long time) {
-        return !isForeign(file) && modified(file, system.setLastModifiedTime0(file, time));
+        return !isForeign(file)
+                && EntryCalls.setAttributes(
+                        file.getPath(), () -> system.setLastModifiedTime0(file, time));
     }
 
     @InPlaceOf(UnixFileSystem.class)
     public static boolean setReadOnly0(UnixFileSystem system, File file) {
-        return !isForeign(file) && modified(file, system.setReadOnly0(file));
+        return !isForeign(file)
+                && EntryCalls.setAttributes(file.getPath(), () -> system.setReadOnly0(file));
     }
 
     @InPlaceOf(UnixFileSystem.class)
     public static boolean setPermission0(
             UnixFileSystem system, File file, int access, boolean isGiven, boolean isForOwner) {
         return !isForeign(file)
-                && modified(file, system.setPermission0(file, access, isGiven, isForOwner));
+                && EntryCalls.setAttributes(
+                        file.getPath(),
+                        () -> system.setPermission0(file, access, isGiven, isForOwner));
     }
 
     /// As in the JDK, the longest existing prefix is resolved, and the rest is normalized.

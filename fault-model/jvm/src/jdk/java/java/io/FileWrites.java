@@ -1,7 +1,7 @@
 package java.io;
 
-import io.faultline.jdk.Disk.SyncMode;
 import io.faultline.jdk.InPlaceOf;
+import io.faultline.linux.Disk.SyncMode;
 
 import sun.nio.ch.Devices;
 import sun.nio.ch.ProcessDisk;

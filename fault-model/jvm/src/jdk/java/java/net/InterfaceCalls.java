@@ -1,7 +1,7 @@
 package java.net;
 
-import io.faultline.jdk.Address;
 import io.faultline.jdk.InPlaceOf;
+import io.faultline.linux.Address;
 
 import java.util.List;
 import java.util.function.Predicate;

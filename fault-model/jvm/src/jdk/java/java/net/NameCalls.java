@@ -1,9 +1,9 @@
 package java.net;
 
-import io.faultline.jdk.Address;
 import io.faultline.jdk.InPlaceOf;
 import io.faultline.jdk.Platform;
-import io.faultline.jdk.Sockets;
+import io.faultline.linux.Address;
+import io.faultline.linux.Sockets;
 
 import sun.net.PortConfig;
 import sun.nio.ch.BlockingCall;

@@ -13,6 +13,7 @@ import io.faultline.scenario.program.ProgramSettings;
 import io.faultline.scenario.program.SharedClassPath;
 import io.faultline.scenario.program.StartDateSetting;
 import io.faultline.scenario.service.ServiceKind;
+import io.faultline.supervisor.SupportTables;
 import io.faultline.toolchain.Library;
 import io.faultline.toolchain.Project;
 
@@ -73,6 +74,11 @@ public record Programs(
                         "whether the seed adds idle periods and bursts to the load of declared and"
                                 + " bundled clients during chaos; default: steady load")
                 Optional<Boolean> varyLoad,
+        @Setting(
+                        "the system calls and other features of Linux that native programs can do"
+                                + " without: Faultline still refuses them, but a later violation"
+                                + " stands; default: only those that programs commonly do without")
+                Optional<List<String>> allowUnsupported,
         @RemainingKeys @Setting("a program; the key is its hostname")
                 Map<String, ProgramSettings> programs)
         implements SystemUnderTest, NodeGroups {
@@ -81,6 +87,8 @@ public record Programs(
         programs = Collections.unmodifiableMap(new LinkedHashMap<>(programs));
         libraries = List.copyOf(libraries);
         jvmOptions = jvmOptions.map(List::copyOf);
+        allowUnsupported = allowUnsupported.map(List::copyOf);
+        allowUnsupported.orElse(List.of()).forEach(Programs::checkFeature);
         if (preemptEvery.filter(steps -> steps < 1).isPresent()) {
             throw new IllegalArgumentException(
                     "preemptEvery must be at least 1; got " + preemptEvery.get());
@@ -101,6 +109,14 @@ public record Programs(
             whole(name, programs);
         }
         checkHostnames(programs);
+    }
+
+    private static void checkFeature(String name) {
+        if (!SupportTables.isKnown(name)) {
+            throw new IllegalArgumentException(
+                    "allowUnsupported must name features of Linux as the summary does, such as semget or SIOCATMARK; got '%s'"
+                            .formatted(name));
+        }
     }
 
     private static void checkHostnames(Map<String, ProgramSettings> programs) {

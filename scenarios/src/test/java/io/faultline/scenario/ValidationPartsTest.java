@@ -20,6 +20,7 @@ class ValidationPartsTest {
     private static final List<String> MODULES =
             List.of(
                     "simulation-kernel",
+                    "fault-model/linux",
                     "fault-model/jvm",
                     "fault-model/supervisor",
                     "fault-model",

@@ -1,6 +1,7 @@
 package io.faultline.jdk;
 
 import io.faultline.jdk.natives.NativeProcess;
+import io.faultline.linux.HostFileSystem;
 
 import jdk.internal.vm.ThreadStacks;
 

@@ -1,8 +1,8 @@
 package jdk.internal.loader;
 
-import io.faultline.jdk.HostFileSystem;
 import io.faultline.jdk.InPlaceOf;
 import io.faultline.jdk.InstrumentingLoader;
+import io.faultline.linux.HostFileSystem;
 
 import jdk.internal.access.SharedSecrets;
 import jdk.internal.ref.CleanerFactory;

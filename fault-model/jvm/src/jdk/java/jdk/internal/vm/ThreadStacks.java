@@ -19,6 +19,7 @@ public final class ThreadStacks {
     private static final List<String> RUNTIME =
             List.of(
                     "io.faultline.jdk.",
+                    "io.faultline.linux.",
                     "io.faultline.model.runtime.JavaProcess",
                     "io.faultline.model.runtime.MainMethod",
                     "java.lang.Program",

@@ -3,9 +3,9 @@ package sun.nio.ch;
 import static sun.nio.ch.LinuxExceptions.checkDatagram;
 import static sun.nio.ch.SocketDescriptor.call;
 
-import io.faultline.jdk.Address;
 import io.faultline.jdk.InPlaceOf;
-import io.faultline.jdk.UdpCalls;
+import io.faultline.linux.Address;
+import io.faultline.linux.UdpCalls;
 
 import jdk.internal.misc.Unsafe;
 

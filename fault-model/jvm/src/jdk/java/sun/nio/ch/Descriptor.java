@@ -1,7 +1,7 @@
 package sun.nio.ch;
 
 import io.faultline.jdk.Clocks;
-import io.faultline.jdk.SocketCalls;
+import io.faultline.linux.SocketCalls;
 
 import java.util.ArrayList;
 import java.util.List;

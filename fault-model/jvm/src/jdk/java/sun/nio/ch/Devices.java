@@ -1,7 +1,7 @@
 package sun.nio.ch;
 
-import io.faultline.jdk.Disk.Inode;
-import io.faultline.jdk.HostFileSystem;
+import io.faultline.linux.Disk.Inode;
+import io.faultline.linux.HostFileSystem;
 
 import jdk.internal.misc.Unsafe;
 

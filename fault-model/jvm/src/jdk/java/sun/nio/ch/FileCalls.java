@@ -1,8 +1,8 @@
 package sun.nio.ch;
 
-import io.faultline.jdk.Disk.SyncMode;
-import io.faultline.jdk.Errno;
 import io.faultline.jdk.InPlaceOf;
+import io.faultline.linux.Disk.SyncMode;
+import io.faultline.linux.Errno;
 
 import jdk.internal.access.SharedSecrets;
 import jdk.internal.misc.Unsafe;

@@ -1,6 +1,6 @@
 package sun.nio.ch;
 
-import io.faultline.jdk.Errno;
+import io.faultline.linux.Errno;
 
 import sun.net.ConnectionResetException;
 

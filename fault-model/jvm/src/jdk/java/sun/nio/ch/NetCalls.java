@@ -3,12 +3,12 @@ package sun.nio.ch;
 import static sun.nio.ch.LinuxExceptions.check;
 import static sun.nio.ch.SocketDescriptor.call;
 
-import io.faultline.jdk.Address;
-import io.faultline.jdk.Errno;
 import io.faultline.jdk.InPlaceOf;
-import io.faultline.jdk.SocketCalls;
-import io.faultline.jdk.TcpCalls;
-import io.faultline.jdk.UdpCalls;
+import io.faultline.linux.Address;
+import io.faultline.linux.Errno;
+import io.faultline.linux.SocketCalls;
+import io.faultline.linux.TcpCalls;
+import io.faultline.linux.UdpCalls;
 
 import sun.net.ext.ExtendedSocketOptions;
 
@@ -232,6 +232,11 @@ public final class NetCalls {
         check(call(() -> socket.setOption(level, option, value)));
     }
 
+    /// The value that stands for true: `IP_PMTUDISC_DO` for `IP_DONTFRAGMENT`, and 1 otherwise.
+    private static int enabled(SocketOption<?> option) {
+        return option.name().equals("IP_DONTFRAGMENT") ? 2 : 1;
+    }
+
     /// Returns the level and number of an option in `jdk.net.ExtendedSocketOptions`.
     private static OptionKey key(SocketOption<?> option) {
         return switch (option.name()) {
@@ -265,7 +270,7 @@ public final class NetCalls {
                 file,
                 key.level(),
                 key.name(),
-                value instanceof Boolean on ? on ? 1 : 0 : (Integer) value);
+                value instanceof Boolean on ? on ? enabled(option) : 0 : (Integer) value);
     }
 
     @InPlaceOf(ExtendedSocketOptions.class)
@@ -280,7 +285,9 @@ public final class NetCalls {
         }
         var key = key(option);
         int value = socket(file).option(key.level(), key.name());
-        return option.type() == Boolean.class ? (Object) (value != 0) : (Object) value;
+        return option.type() == Boolean.class
+                ? (Object) (value == enabled(option))
+                : (Object) value;
     }
 
     @InPlaceOf(Net.class)

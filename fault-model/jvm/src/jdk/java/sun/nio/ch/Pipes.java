@@ -1,8 +1,8 @@
 package sun.nio.ch;
 
-import io.faultline.jdk.Errno;
 import io.faultline.jdk.InPlaceOf;
-import io.faultline.jdk.SocketCalls;
+import io.faultline.linux.Errno;
+import io.faultline.linux.SocketCalls;
 
 import java.io.FileDescriptor;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package sun.nio.ch;
 
-import io.faultline.jdk.Errno;
-import io.faultline.jdk.SocketCalls;
+import io.faultline.linux.Errno;
+import io.faultline.linux.SocketCalls;
 
 import jdk.internal.misc.Unsafe;
 

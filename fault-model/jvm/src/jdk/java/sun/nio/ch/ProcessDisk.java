@@ -1,11 +1,12 @@
 package sun.nio.ch;
 
-import io.faultline.jdk.Disk;
-import io.faultline.jdk.Disk.EntryCall;
-import io.faultline.jdk.Disk.Inode;
-import io.faultline.jdk.Disk.OpenFile;
-import io.faultline.jdk.Disk.SyncMode;
-import io.faultline.jdk.Errno;
+import io.faultline.linux.Disk;
+import io.faultline.linux.Disk.EntryCall;
+import io.faultline.linux.Disk.Inode;
+import io.faultline.linux.Disk.OpenFile;
+import io.faultline.linux.Disk.SyncMode;
+import io.faultline.linux.Errno;
+import io.faultline.linux.FileOperations;
 
 import jdk.internal.access.JavaIOFileDescriptorAccess;
 import jdk.internal.access.SharedSecrets;
@@ -27,9 +28,9 @@ import java.util.function.Supplier;
 
 /// One simulated process's access to its host's simulated [Disk].
 ///
-/// The data lives in real files. The replaced JDK file calls go through this class, which announces
-/// each change to the disk first, applies its errors and short writes, and parks the calling thread
-/// during an fsync or an injected stall.
+/// The data lives in real files. The replaced JDK file calls go through this class, which passes
+/// each change to the host's [FileOperations], and parks the calling thread during an fsync or an
+/// injected stall.
 public final class ProcessDisk {
 
     private static final JavaIOFileDescriptorAccess DESCRIPTORS =
@@ -39,6 +40,7 @@ public final class ProcessDisk {
     private static final long CURRENT = Long.MIN_VALUE;
 
     private final Disk disk;
+    private final FileOperations operations;
 
     /// By descriptor number; looked up, never iterated.
     private final Map<Integer, OpenFile> open = new HashMap<>();
@@ -54,6 +56,32 @@ public final class ProcessDisk {
 
     public ProcessDisk(Disk disk) {
         this.disk = disk;
+        operations = new FileOperations(disk, new ProgramThread());
+    }
+
+    /// A thread of the program, which can wait for the disk.
+    private final class ProgramThread implements FileOperations.Caller {
+        @Override
+        public <T> T enterDisk(Supplier<T> task) {
+            return outside(task);
+        }
+
+        @Override
+        public boolean stalls(EntryCall begun, String call, String path) {
+            if (!outside(disk::isStallDue) || isPinned()) {
+                return false;
+            }
+            outside(() -> {
+                begun.end(false);
+                return null;
+            });
+            store(resumed -> disk.stall(call, path, resumed));
+            return true;
+        }
+    }
+
+    public FileOperations operations() {
+        return operations;
     }
 
     /// A system call that changes a file.
@@ -105,8 +133,7 @@ public final class ProcessDisk {
     public static void beforeReading(FileDescriptor file) throws IOException {
         var own = here();
         if (own != null && own.disk.isFailing()) {
-            var key = inode(file);
-            check(outside(() -> own.disk.read(key, path(file))));
+            check(own.operations.beforeReading(inode(file), path(file)));
         }
     }
 
@@ -137,26 +164,6 @@ public final class ProcessDisk {
             }
         }
         return false;
-    }
-
-    /// As [Disk#changeEntry], and possibly after a stall.
-    ///
-    /// @param call its name for the user
-    public EntryCall changeEntry(String call, String from, String to) {
-        var change = outside(() -> disk.changeEntry(from, to));
-        if (change == null || !outside(disk::isStallDue) || isPinned()) {
-            return change;
-        }
-        end(change, false);
-        store(resumed -> disk.stall(call, from == null ? to : from, resumed));
-        return outside(() -> disk.changeEntry(from, to));
-    }
-
-    public void end(EntryCall change, boolean hasSucceeded) {
-        outside(() -> {
-            change.end(hasSucceeded);
-            return null;
-        });
     }
 
     /// Repeats a short write as `java.io` does, until all is written or a write fails.
@@ -223,40 +230,22 @@ public final class ProcessDisk {
 
     private long change(FileDescriptor file, Inode inode, long from, long length, Change change)
             throws IOException {
-        long result =
-                change.apply(check(outside(() -> disk.change(inode, path(file), from, length))));
-        outside(() -> {
-            disk.changed(inode);
-            return null;
-        });
+        long result = check(operations.write(inode, path(file), from, length, change::apply));
         FileAttributes.written(DESCRIPTORS.get(file));
         notifyWatches(DESCRIPTORS.get(file));
         return result;
     }
 
-    /// The calling program has set the timestamps or permissions of a file.
-    public static void attributesChanged(String real) {
+    /// Sets attributes of an open file.
+    public static <E extends Exception> void setAttributes(int file, FileOperations.Call<E> call)
+            throws E {
         var own = here();
-        if (own != null) {
-            own.touch(real);
-            own.watches.modified(real);
+        if (own == null) {
+            call.run();
+            return;
         }
-    }
-
-    /// The same for an open file.
-    public static void attributesChanged(int file) {
-        var own = here();
-        if (own != null) {
-            own.touch(path(file));
-            own.notifyWatches(file);
-        }
-    }
-
-    private void touch(String path) {
-        outside(() -> {
-            disk.attributesChanged(path);
-            return null;
-        });
+        own.operations.setAttributes(path(file), call);
+        own.notifyWatches(file);
     }
 
     private void notifyWatches(int file) {

@@ -2,11 +2,11 @@ package sun.nio.ch;
 
 import static sun.nio.ch.SocketDescriptor.call;
 
-import io.faultline.jdk.Address;
-import io.faultline.jdk.Errno;
 import io.faultline.jdk.InPlaceOf;
-import io.faultline.jdk.SocketCalls;
-import io.faultline.jdk.Sockets;
+import io.faultline.linux.Address;
+import io.faultline.linux.Errno;
+import io.faultline.linux.SocketCalls;
+import io.faultline.linux.Sockets;
 
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;

@@ -1,7 +1,7 @@
 package sun.nio.ch;
 
-import io.faultline.jdk.SocketCalls;
-import io.faultline.jdk.TcpCalls;
+import io.faultline.linux.SocketCalls;
+import io.faultline.linux.TcpCalls;
 
 import java.util.function.IntSupplier;
 

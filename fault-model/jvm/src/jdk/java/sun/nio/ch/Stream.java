@@ -1,7 +1,7 @@
 package sun.nio.ch;
 
 /// A simulated descriptor (socket or pipe) with non-blocking `read` and `write` system calls. Both
-/// return a byte count, or a negated [io.faultline.jdk.Errno] on failure.
+/// return a byte count, or a negated [io.faultline.linux.Errno] on failure.
 interface Stream {
 
     int read(byte[] to, int offset, int length);

@@ -1,11 +1,13 @@
 package sun.nio.fs;
 
+import io.faultline.linux.Errno;
+
 import sun.nio.ch.ProcessDisk;
 
 import java.io.File;
 
-/// Reports calls that create, rename or delete directory entries to the simulated disk and to the
-/// program's watch services. All paths are real ones.
+/// Passes the JDK's calls that change directory entries or attributes through the host's
+/// `FileOperations`, and signals the program's watch services. All paths are real ones.
 public final class EntryCalls {
 
     private EntryCalls() {}
@@ -18,42 +20,71 @@ public final class EntryCalls {
 
     /// @param call may also find that the entry exists
     public static <E extends Exception> boolean create(String path, Call<E> call) throws E {
-        return change("creation", null, path, call);
-    }
-
-    public static <E extends Exception> boolean delete(String path, Call<E> call) throws E {
-        return change("deletion", path, null, call);
-    }
-
-    public static <E extends Exception> boolean rename(String from, String to, Call<E> call)
-            throws E {
-        return change("rename", from, to, call);
-    }
-
-    /// Whether a full disk prevents a new directory, which needs a block.
-    public static boolean lacksRoomForDirectory(String path) {
-        return !ProcessDisk.hasRoom() && !ProgramThreads.outside(() -> new File(path).exists());
-    }
-
-    private static <E extends Exception> boolean change(
-            String name, String from, String to, Call<E> call) throws E {
         var disk = ProcessDisk.here();
         if (disk == null) {
             return call.run();
         }
-        var change = disk.changeEntry(name, from, to);
-        if (change == null) {
+        boolean isNew =
+                disk.watches().isEmpty() || !ProgramThreads.outside(() -> new File(path).exists());
+        long result = disk.operations().create(path, () -> result(call));
+        return (isNew ? notified(disk, null, path, result) : result) == 0;
+    }
+
+    public static <E extends Exception> boolean delete(String path, Call<E> call) throws E {
+        var disk = ProcessDisk.here();
+        return disk == null
+                ? call.run()
+                : notified(disk, path, null, disk.operations().delete(path, () -> result(call)))
+                        == 0;
+    }
+
+    public static <E extends Exception> boolean rename(String from, String to, Call<E> call)
+            throws E {
+        var disk = ProcessDisk.here();
+        if (disk == null) {
             return call.run();
         }
-        boolean hasSucceeded = false;
-        try {
-            hasSucceeded = call.run();
-        } finally {
-            disk.end(change, hasSucceeded);
+        long result = disk.operations().rename(from, to, () -> result(call));
+        return (from.equals(to) ? result : notified(disk, from, to, result)) == 0;
+    }
+
+    /// Creates a directory.
+    ///
+    /// @param call must throw, or return false, if the entry exists
+    /// @return 0, or a negated [Errno]: `ENOSPC` if the disk is full, and `EPERM` for any failure
+    ///   of the call
+    public static <E extends Exception> long makeDirectory(String path, Call<E> call) throws E {
+        var disk = ProcessDisk.here();
+        return disk == null
+                ? result(call)
+                : notified(
+                        disk,
+                        null,
+                        path,
+                        disk.operations().makeDirectory(path, () -> result(call)));
+    }
+
+    /// Sets attributes of the file at a path.
+    public static <E extends Exception> boolean setAttributes(String path, Call<E> call) throws E {
+        var disk = ProcessDisk.here();
+        if (disk == null) {
+            return call.run();
         }
+        boolean hasSucceeded = disk.operations().setAttributes(path, () -> result(call)) == 0;
         if (hasSucceeded) {
-            disk.watches().moved(from, to);
+            disk.watches().modified(path);
         }
         return hasSucceeded;
+    }
+
+    private static <E extends Exception> long result(Call<E> call) throws E {
+        return call.run() ? 0 : -Errno.EPERM;
+    }
+
+    private static long notified(ProcessDisk disk, String from, String to, long result) {
+        if (result == 0) {
+            disk.watches().moved(from, to);
+        }
+        return result;
     }
 }

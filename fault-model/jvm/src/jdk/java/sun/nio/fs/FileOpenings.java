@@ -1,7 +1,7 @@
 package sun.nio.fs;
 
-import io.faultline.jdk.Disk.SyncMode;
 import io.faultline.jdk.InPlaceOf;
+import io.faultline.linux.OpenFlags;
 
 import sun.nio.ch.IOStatus;
 import sun.nio.ch.IOUtil;
@@ -57,7 +57,7 @@ public final class FileOpenings {
             EntryCalls.create(real, open);
         }
         var descriptor = IOUtil.newFD(file[0]);
-        disk.openedForWriting(descriptor, syncMode(flags));
+        disk.openedForWriting(descriptor, OpenFlags.syncAfterWrite(flags));
         if (truncates) {
             try {
                 disk.empty(descriptor);
@@ -67,14 +67,6 @@ public final class FileOpenings {
             }
         }
         return file[0];
-    }
-
-    /// `O_SYNC` includes the bit of `O_DSYNC`.
-    private static SyncMode syncMode(int flags) {
-        if ((flags & UnixConstants.O_SYNC) == UnixConstants.O_SYNC) {
-            return SyncMode.FULL;
-        }
-        return (flags & UnixConstants.O_DSYNC) == 0 ? null : SyncMode.DATA;
     }
 
     /// For programs, the JDK falls back to [#bufferedCopy0].

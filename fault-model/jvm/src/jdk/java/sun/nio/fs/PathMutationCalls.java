@@ -55,17 +55,22 @@ public final class PathMutationCalls {
         EntryCalls.rename(check(from), check(to), call);
     }
 
+    private static void setAttributes(UnixPath path, SystemCall call) throws UnixException {
+        EntryCalls.setAttributes(check(path), call);
+    }
+
     /// The same for an open file: one that is open for reading still accepts new attributes.
-    private static void check(int file) throws UnixException {
+    private static void setAttributes(int file, SystemCall call) throws UnixException {
         var folder = PathNames.folder();
         if (folder != null && !folder.isOwn(PathNames.real(file))) {
             throw new UnixException(UnixConstants.EACCES);
         }
-    }
-
-    private static UnixPath checked(UnixPath path) throws UnixException {
-        check(path);
-        return path;
+        ProcessDisk.setAttributes(
+                file,
+                () -> {
+                    call.make();
+                    return 0;
+                });
     }
 
     @InPlaceOf(UnixNativeDispatcher.class)
@@ -86,10 +91,11 @@ public final class PathMutationCalls {
 
     @InPlaceOf(UnixNativeDispatcher.class)
     public static void mkdir(UnixPath path, int mode) throws UnixException {
-        if (EntryCalls.lacksRoomForDirectory(check(path))) {
-            throw new UnixException(UnixConstants.ENOSPC);
+        SystemCall call = () -> UnixNativeDispatcher.mkdir(path, mode);
+        long result = EntryCalls.makeDirectory(check(path), call);
+        if (result < 0) {
+            throw new UnixException((int) -result);
         }
-        create(path, () -> UnixNativeDispatcher.mkdir(path, mode));
     }
 
     @InPlaceOf(UnixNativeDispatcher.class)
@@ -100,19 +106,18 @@ public final class PathMutationCalls {
     @InPlaceOf(UnixNativeDispatcher.class)
     public static void chmod(UnixPath path, int mode) throws UnixException {
         var followed = PathNames.followed(path);
-        var real = check(followed);
-        UnixNativeDispatcher.chmod(followed, mode);
-        ProcessDisk.attributesChanged(real);
+        setAttributes(followed, () -> UnixNativeDispatcher.chmod(followed, mode));
     }
 
     @InPlaceOf(UnixNativeDispatcher.class)
     public static void chown(UnixPath path, int user, int group) throws UnixException {
-        UnixNativeDispatcher.chown(checked(PathNames.followed(path)), user, group);
+        var followed = PathNames.followed(path);
+        setAttributes(followed, () -> UnixNativeDispatcher.chown(followed, user, group));
     }
 
     @InPlaceOf(UnixNativeDispatcher.class)
     public static void lchown(UnixPath path, int user, int group) throws UnixException {
-        UnixNativeDispatcher.lchown(checked(path), user, group);
+        setAttributes(path, () -> UnixNativeDispatcher.lchown(path, user, group));
     }
 
     @InPlaceOf(UnixNativeDispatcher.class)
@@ -125,48 +130,44 @@ public final class PathMutationCalls {
             int directory, UnixPath path, long accessed, long modified, int flags)
             throws UnixException {
         var resolved = RelativeCalls.resolve(directory, path, flags);
-        var real = check(resolved);
-        UnixNativeDispatcher.utimensat(directory, resolved, accessed, modified, flags);
-        ProcessDisk.attributesChanged(real);
+        setAttributes(
+                resolved,
+                () ->
+                        UnixNativeDispatcher.utimensat(
+                                directory, resolved, accessed, modified, flags));
     }
 
     @InPlaceOf(UnixNativeDispatcher.class)
     public static void fchmodat(int directory, UnixPath path, int mode, int flags)
             throws UnixException {
-        UnixNativeDispatcher.fchmodat(
-                directory, checked(RelativeCalls.resolve(directory, path, flags)), mode, flags);
+        var resolved = RelativeCalls.resolve(directory, path, flags);
+        setAttributes(
+                resolved, () -> UnixNativeDispatcher.fchmodat(directory, resolved, mode, flags));
     }
 
     @InPlaceOf(UnixNativeDispatcher.class)
     public static void fchmod(int file, int mode) throws UnixException {
-        check(file);
-        UnixNativeDispatcher.fchmod(file, mode);
-        ProcessDisk.attributesChanged(file);
+        setAttributes(file, () -> UnixNativeDispatcher.fchmod(file, mode));
     }
 
     @InPlaceOf(UnixNativeDispatcher.class)
     public static void fchown(int file, int user, int group) throws UnixException {
-        check(file);
-        UnixNativeDispatcher.fchown(file, user, group);
+        setAttributes(file, () -> UnixNativeDispatcher.fchown(file, user, group));
     }
 
     @InPlaceOf(UnixNativeDispatcher.class)
     public static void futimens(int file, long accessed, long modified) throws UnixException {
-        check(file);
-        UnixNativeDispatcher.futimens(file, accessed, modified);
-        ProcessDisk.attributesChanged(file);
+        setAttributes(file, () -> UnixNativeDispatcher.futimens(file, accessed, modified));
     }
 
     @InPlaceOf(UnixNativeDispatcher.class)
     public static void fsetxattr(int file, byte[] name, long value, int length)
             throws UnixException {
-        check(file);
-        UnixNativeDispatcher.fsetxattr(file, name, value, length);
+        setAttributes(file, () -> UnixNativeDispatcher.fsetxattr(file, name, value, length));
     }
 
     @InPlaceOf(UnixNativeDispatcher.class)
     public static void fremovexattr(int file, byte[] name) throws UnixException {
-        check(file);
-        UnixNativeDispatcher.fremovexattr(file, name);
+        setAttributes(file, () -> UnixNativeDispatcher.fremovexattr(file, name));
     }
 }

@@ -1,7 +1,7 @@
 package sun.nio.fs;
 
-import io.faultline.jdk.HostFileSystem;
 import io.faultline.jdk.InPlaceOf;
+import io.faultline.linux.HostFileSystem;
 
 import java.util.Arrays;
 import java.util.Optional;

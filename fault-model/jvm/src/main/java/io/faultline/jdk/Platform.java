@@ -1,5 +1,9 @@
 package io.faultline.jdk;
 
+import io.faultline.linux.Disk;
+import io.faultline.linux.HostFileSystem;
+import io.faultline.linux.Sockets;
+
 import java.util.Map;
 
 /// The services that a simulated host provides to a [GuestJvm]: clocks, randomness, thread
@@ -10,7 +14,7 @@ import java.util.Map;
 public interface Platform {
 
     /// The default wall-clock time at the start of a run, 2026-01-01, in nanoseconds since 1970.
-    long BEGINNING = 1_767_225_600_000_000_000L;
+    long BEGINNING = HostFileSystem.INITIAL_TIME;
 
     /// The environment variable that names the file to which the Antithesis SDK writes.
     String SDK_VARIABLE = "ANTITHESIS_SDK_LOCAL_OUTPUT";

@@ -121,6 +121,12 @@ public sealed interface ProgramObserved extends OfPart {
     record UnsupportedFeature(String reason, boolean fatal) implements ProgramObserved {}
 
     @Definition(
+            "a native program asks for the `feature` of Linux, which Faultline does not simulate,"
+                + " and which programs commonly do without or `programs.allowUnsupported` names")
+    @Sentence(about = TRUTH, value = "is refused {feature}, which Faultline does not simulate")
+    record FeatureRefused(String feature) implements ProgramObserved {}
+
+    @Definition(
             "thread `thread` of a native program returns `result` from the system call `name`; only"
                     + " in the reruns of `check --determinism`")
     @Sentence(about = TRUTH, value = "thread {thread}: {name}({arguments}) = {result}")

@@ -1,15 +1,18 @@
 package io.faultline.model.runtime;
 
-import io.faultline.jdk.Disk;
-import io.faultline.jdk.Sockets;
 import io.faultline.kernel.PostedEvent;
 import io.faultline.kernel.Simulation;
 import io.faultline.kernel.entity.Kronos;
 import io.faultline.kernel.random.RandomStream;
+import io.faultline.linux.Disk;
+import io.faultline.linux.Sockets;
+import io.faultline.linux.abi.Feature;
+import io.faultline.linux.abi.Support;
 import io.faultline.model.Guest;
 import io.faultline.model.Turn;
 import io.faultline.model.cluster.Node;
 import io.faultline.model.observation.ProgramObserved.AntithesisOutput;
+import io.faultline.model.observation.ProgramObserved.FeatureRefused;
 import io.faultline.model.observation.ProgramObserved.SystemCallReturned;
 import io.faultline.model.observation.ProgramObserved.UnsupportedFeature;
 import io.faultline.supervisor.ProcessObserver;
@@ -146,8 +149,15 @@ final class NativePlatform implements SimulatedHost {
     }
 
     @Override
-    public void unsupported(String reason) {
-        Kronos.observe(new UnsupportedFeature(reason, false));
+    public void refused(Feature feature) {
+        Kronos.observe(
+                feature.support().level() == Support.Level.OPTIONAL
+                                || process.mayLack(feature.name())
+                        ? new FeatureRefused(feature.name())
+                        : new UnsupportedFeature(
+                                "needs %1$s, which Faultline does not simulate; if it works without, set programs.allowUnsupported: [%1$s]"
+                                        .formatted(feature.name()),
+                                false));
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.faultline.model.runtime.disk.FileSystemModel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
 /// @param startDate what all clocks show when the run begins, unless it is the default
 /// @param firstReplica the host that runs the steps before the program
 /// @param versions the other versions to which a restart can switch, by name
+/// @param allowedUnsupported the names of the features whose refusal excuses no violation
 public record NativeSpec(
         NodeId node,
         NativeLaunch launch,
@@ -31,7 +33,8 @@ public record NativeSpec(
         FileSystemModel fileSystem,
         Optional<Instant> startDate,
         NodeId firstReplica,
-        Map<String, NativeLaunch> versions)
+        Map<String, NativeLaunch> versions,
+        List<String> allowedUnsupported)
         implements OwnActor {
     /// Defines a program that starts with the run, and is not restarted if it exits.
     public NativeSpec(NodeId node, NativeLaunch launch, Path folder) {
@@ -45,7 +48,8 @@ public record NativeSpec(
                 FileSystemModel.LINUX,
                 Optional.empty(),
                 node,
-                Map.of());
+                Map.of(),
+                List.of());
     }
 
     @Override

@@ -1,17 +1,17 @@
 package io.faultline.model.runtime;
 
-import io.faultline.jdk.Disk;
 import io.faultline.jdk.GuestReport;
-import io.faultline.jdk.HostFileSystem;
 import io.faultline.jdk.NativeCode;
 import io.faultline.jdk.Platform;
-import io.faultline.jdk.Sockets;
 import io.faultline.kernel.Annotation;
 import io.faultline.kernel.PostedEvent;
 import io.faultline.kernel.Simulation;
 import io.faultline.kernel.Trace;
 import io.faultline.kernel.entity.Kronos;
 import io.faultline.kernel.random.RandomStream;
+import io.faultline.linux.Disk;
+import io.faultline.linux.HostFileSystem;
+import io.faultline.linux.Sockets;
 import io.faultline.model.Guest;
 import io.faultline.model.Turn;
 import io.faultline.model.observation.ProgramObserved.AntithesisOutput;

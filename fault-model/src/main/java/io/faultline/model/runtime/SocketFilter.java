@@ -1,6 +1,6 @@
 package io.faultline.model.runtime;
 
-import io.faultline.jdk.Sockets;
+import io.faultline.linux.Sockets;
 import io.faultline.model.history.RequestLog;
 
 import java.util.function.Consumer;

@@ -1,8 +1,8 @@
 package io.faultline.model.runtime;
 
-import io.faultline.jdk.Sockets;
 import io.faultline.kernel.entity.Entity;
 import io.faultline.kernel.entity.NonEvent;
+import io.faultline.linux.Sockets;
 import io.faultline.model.World;
 import io.faultline.model.cluster.Upgradable;
 import io.faultline.model.runtime.crash.CrashObserver;
@@ -112,6 +112,10 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
                         return isAskedToStop();
                     }
                 });
+    }
+
+    boolean mayLack(String feature) {
+        return spec.allowedUnsupported().contains(feature);
     }
 
     void idle() {

@@ -1,55 +1,114 @@
 package io.faultline.supervisor;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
+import io.faultline.supervisor.amd64.Abi;
 
-/// The shared memory mappings of a supervised native process, used to identify a word of memory
-/// across processes. The supervisor does not see private memory or `munmap`; a later mapping hides
-/// an earlier one at the same address.
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// The shared memory mappings of a supervised native process. They identify a word of memory across
+/// processes, and tie addresses to files on the simulated disk. The supervisor does not see private
+/// memory.
 final class AddressSpace {
-    private final List<Region> regions = new ArrayList<>();
+    /// By their first addresses. They do not overlap.
+    private final NavigableMap<Long, Region> regions = new TreeMap<>();
+
+    /// The processes that use it; several after `vfork`.
+    private int users = 1;
 
     /// @param object the mapped object, compared by identity
-    /// @param diskKey the mapping's key in the disk model; negative if it has none
-    record Region(long start, long length, Object object, long offset, long diskKey) {}
+    /// @param onDisk present if stores can reach the simulated disk
+    record Region(
+            long start,
+            long end,
+            Object object,
+            long offset,
+            Optional<DiskMappings.Mapping> onDisk) {
+        long length() {
+            return end - start;
+        }
+
+        Region within(long from, long to) {
+            long first = Math.max(start, from);
+            return new Region(first, Math.min(end, to), object, offset + first - start, onDisk);
+        }
+    }
 
     /// Identifies a word of memory in every process that maps it.
     record Word(Object object, long offset) {}
 
+    /// The end of the last page of a range.
+    static long end(long start, long length) {
+        return start + Math.ceilDiv(length, Abi.PAGE) * Abi.PAGE;
+    }
+
     AddressSpace copy() {
         var copy = new AddressSpace();
-        copy.regions.addAll(regions);
+        regions.values().forEach(copy::put);
         return copy;
     }
 
-    void add(Region region) {
-        regions.removeIf(old ->
-                old.start >= region.start
-                        && old.start + old.length <= region.start + region.length);
-        regions.addFirst(region);
+    AddressSpace share() {
+        users++;
+        return this;
     }
 
-    void remove(Region region) {
-        regions.remove(region);
+    /// A process has ended, or has loaded another program.
+    void release() {
+        if (--users == 0) {
+            remove(0, Long.MAX_VALUE);
+        }
+    }
+
+    /// Adds a region in place of whatever was there.
+    void add(Region region) {
+        region.onDisk.ifPresent(DiskMappings.Mapping::retain);
+        remove(region.start, region.end);
+        regions.put(region.start, region);
+    }
+
+    private void put(Region region) {
+        if (region.length() > 0) {
+            region.onDisk.ifPresent(DiskMappings.Mapping::retain);
+            regions.put(region.start, region);
+        }
+    }
+
+    void remove(long from, long to) {
+        for (var region : overlapping(from, to)) {
+            regions.remove(region.start);
+            put(region.within(0, from));
+            put(region.within(to, Long.MAX_VALUE));
+            region.onDisk.ifPresent(DiskMappings.Mapping::release);
+        }
+    }
+
+    List<Region> overlapping(long from, long to) {
+        return from >= to
+                ? List.of()
+                : List.copyOf(
+                        regions.subMap(at(from).map(Region::start).orElse(from), to).values());
     }
 
     Optional<Region> at(long address) {
-        return regions.stream()
-                .filter(it -> address >= it.start && address < it.start + it.length)
-                .findFirst();
+        return Optional.ofNullable(regions.floorEntry(address))
+                .map(Map.Entry::getValue)
+                .filter(it -> address < it.end);
+    }
+
+    boolean isEmpty() {
+        return regions.isEmpty();
     }
 
     boolean maps(Object object) {
-        return regions.stream().anyMatch(it -> it.object == object);
+        return regions.values().stream().anyMatch(it -> it.object == object);
     }
 
     Word word(long address) {
-        for (var region : regions) {
-            if (address >= region.start && address < region.start + region.length) {
-                return new Word(region.object, region.offset + address - region.start);
-            }
-        }
-        return new Word(this, address);
+        return at(address)
+                .map(it -> new Word(it.object, it.offset + address - it.start))
+                .orElseGet(() -> new Word(this, address));
     }
 }

@@ -1,9 +1,11 @@
 package io.faultline.supervisor;
 
-import io.faultline.jdk.Disk;
-import io.faultline.jdk.Errno;
+import io.faultline.linux.Disk;
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
+import io.faultline.linux.Invariants;
+import io.faultline.linux.abi.Flag;
 import io.faultline.supervisor.amd64.SystemCall;
-import io.faultline.supervisor.ptrace.ErrnoException;
 import io.faultline.supervisor.ptrace.GuestLauncher;
 import io.faultline.supervisor.ptrace.RealSystem;
 
@@ -15,9 +17,10 @@ import java.util.Set;
 import java.util.function.ToLongFunction;
 
 /// The system call dispatch table of the simulated Linux kernel: maps each intercepted call to its
-/// handler. An unlisted call fails with `ENOSYS` and is reported as unsupported by Faultline.
+/// handler. [CallSupport] says how a call without one fails.
 final class CallTable {
-    /// The calls that are not intercepted. They affect only the caller's memory and signals.
+    /// The calls that are not intercepted. They affect only the caller's memory and signals. Those
+    /// that change mappings are intercepted once a process has a shared one.
     static final Set<SystemCall> HARMLESS =
             Collections.unmodifiableSet(
                     EnumSet.of(
@@ -33,6 +36,9 @@ final class CallTable {
                             SystemCall.ARCH_PRCTL,
                             SystemCall.SET_ROBUST_LIST));
 
+    private static final int NO_FOLLOW = Flag.AT_SYMLINK_NOFOLLOW.bit();
+    private static final int EMPTY_PATH = Flag.AT_EMPTY_PATH.bit();
+
     private final Kernel kernel;
     private final Map<SystemCall, ToLongFunction<InterceptedCall>> handlers =
             new EnumMap<>(SystemCall.class);
@@ -42,15 +48,24 @@ final class CallTable {
         addTime(new TimeCalls(kernel));
         addProcesses(new ProcessCalls(kernel));
         addSignals(new GuestSignalCalls(kernel));
-        addMemory(new MemoryCalls(kernel));
+        addMemory(new MemoryCalls(kernel, new LibraryPatches(kernel)));
         addMachine(new MachineCalls(kernel));
-        addDescriptors(new DescriptorCalls(kernel), new LockCalls(kernel));
+        addScheduling(new SchedulingCalls(kernel));
+        addDescriptors(new LockCalls(kernel));
         addTransfers(new TransferCalls(kernel));
         addPolling(new MultiplexingCalls(kernel));
         addNetwork(new NetworkCalls(kernel));
-        addPaths(new PathCalls(kernel));
+        var paths = new PathCalls(kernel);
+        addPaths(paths);
+        addEntries(new DirectoryEntryCalls(kernel, paths));
+        addAttributes(new AttributeCalls(kernel, paths));
         addFiles(new OpenFileCalls(kernel));
-        addConstants();
+        for (var call : SystemCall.values()) {
+            Invariants.check(
+                    (handlers.containsKey(call) || HARMLESS.contains(call))
+                            != CallSupport.of(call).support().fails(),
+                    "exactly the system calls that do not fail have a handler");
+        }
     }
 
     /// @return the result, a negated error number, [InterceptedCall#BLOCKED] or
@@ -59,10 +74,7 @@ final class CallTable {
         try {
             var handler = handlers.get(call.name);
             if (handler == null) {
-                throw kernel.unsupported(
-                        "the system call "
-                                + (call.name == SystemCall.UNKNOWN ? call.number() : call.name),
-                        Errno.ENOSYS);
+                throw kernel.refuse(CallSupport.of(call.name));
             }
             return handler.applyAsLong(call);
         } catch (ErrnoException e) {
@@ -76,70 +88,6 @@ final class CallTable {
         }
     }
 
-    private void addConstants() {
-        // Hints, and settings that have no effect on a host with one user and one processor.
-        on(
-                _ -> 0,
-                SystemCall.FADVISE64,
-                SystemCall.READAHEAD,
-                SystemCall.SYNC_FILE_RANGE,
-                SystemCall.MLOCK,
-                SystemCall.MUNLOCK,
-                SystemCall.MLOCKALL,
-                SystemCall.MUNLOCKALL,
-                SystemCall.SCHED_SETAFFINITY,
-                SystemCall.SETPRIORITY,
-                SystemCall.SCHED_GETSCHEDULER,
-                SystemCall.SCHED_GET_PRIORITY_MAX,
-                SystemCall.SCHED_GET_PRIORITY_MIN,
-                SystemCall.IOPRIO_SET,
-                SystemCall.GETGROUPS,
-                SystemCall.SETRLIMIT);
-        // Linux can lack these, so programs fall back to other calls.
-        on(
-                _ -> -Errno.ENOSYS,
-                SystemCall.CLONE3,
-                SystemCall.RSEQ,
-                SystemCall.STATX,
-                SystemCall.OPENAT2,
-                SystemCall.EPOLL_PWAIT2,
-                SystemCall.PIDFD_OPEN,
-                SystemCall.MEMBARRIER,
-                SystemCall.IO_URING_SETUP,
-                SystemCall.IO_SETUP,
-                SystemCall.COPY_FILE_RANGE,
-                SystemCall.GET_MEMPOLICY,
-                SystemCall.SET_MEMPOLICY,
-                SystemCall.MBIND,
-                SystemCall.PERF_EVENT_OPEN,
-                SystemCall.PKEY_ALLOC,
-                SystemCall.PREADV2,
-                SystemCall.PWRITEV2);
-        on(_ -> -Errno.EINVAL, SystemCall.SPLICE);
-        on(
-                _ -> -Errno.EOPNOTSUPP,
-                SystemCall.GETXATTR,
-                SystemCall.LGETXATTR,
-                SystemCall.FGETXATTR,
-                SystemCall.SETXATTR,
-                SystemCall.LSETXATTR,
-                SystemCall.FSETXATTR,
-                SystemCall.LISTXATTR,
-                SystemCall.LLISTXATTR,
-                SystemCall.FLISTXATTR);
-        // An ordinary user may not make these.
-        on(
-                _ -> -Errno.EPERM,
-                SystemCall.SETGROUPS,
-                SystemCall.CHROOT,
-                SystemCall.MOUNT,
-                SystemCall.UNSHARE,
-                SystemCall.SETTIMEOFDAY,
-                SystemCall.CLOCK_SETTIME,
-                SystemCall.SETHOSTNAME,
-                SystemCall.SCHED_SETSCHEDULER);
-    }
-
     private void addTime(TimeCalls time) {
         on(time::clockGettime, SystemCall.CLOCK_GETTIME);
         on(time::clockGetres, SystemCall.CLOCK_GETRES);
@@ -151,14 +99,19 @@ final class CallTable {
         on(time::clockNanosleep, SystemCall.CLOCK_NANOSLEEP);
         on(time::schedYield, SystemCall.SCHED_YIELD);
         on(time::clockSpin, SystemCall.CLOCK_SPIN);
-        on(time::alarm, SystemCall.ALARM);
-        on(time::setitimer, SystemCall.SETITIMER);
-        on(time::timerfdCreate, SystemCall.TIMERFD_CREATE);
-        on(time::timerfdSettime, SystemCall.TIMERFD_SETTIME);
-        var timers = new TimerCalls(kernel);
+        on(call -> time.adjtimex(call, call.arg(0)), SystemCall.ADJTIMEX);
+        on(call -> time.adjtimex(call, call.arg(1)), SystemCall.CLOCK_ADJTIME);
+        var timers = new TimerCalls(kernel, time);
+        on(timers::alarm, SystemCall.ALARM);
+        on(timers::setitimer, SystemCall.SETITIMER);
+        on(call -> timers.getitimer(call, call.arg(1)), SystemCall.GETITIMER);
+        on(timers::timerfdCreate, SystemCall.TIMERFD_CREATE);
+        on(timers::timerfdSettime, SystemCall.TIMERFD_SETTIME);
+        on(timers::timerfdGettime, SystemCall.TIMERFD_GETTIME);
         on(timers::create, SystemCall.TIMER_CREATE);
         on(timers::set, SystemCall.TIMER_SETTIME);
-        on(call -> timers.get(call, call.arg(1)), SystemCall.TIMER_GETTIME);
+        on(timers::get, SystemCall.TIMER_GETTIME);
+        on(timers::overrun, SystemCall.TIMER_GETOVERRUN);
         on(timers::delete, SystemCall.TIMER_DELETE);
     }
 
@@ -177,6 +130,8 @@ final class CallTable {
         on(processes::fork, SystemCall.FORK);
         on(processes::vfork, SystemCall.VFORK);
         on(processes::execve, SystemCall.EXECVE);
+        on(processes::execveat, SystemCall.EXECVEAT);
+        on(processes::pidfdOpen, SystemCall.PIDFD_OPEN);
         on(processes::exit, SystemCall.EXIT);
         on(processes::exitGroup, SystemCall.EXIT_GROUP);
         on(processes::wait4, SystemCall.WAIT4);
@@ -191,13 +146,28 @@ final class CallTable {
         on(signals::sigsuspend, SystemCall.RT_SIGSUSPEND);
         on(signals::sigtimedwait, SystemCall.RT_SIGTIMEDWAIT);
         on(InterceptedCall::executeUnchanged, SystemCall.RT_SIGPENDING);
-        on(signals::signalfd, SystemCall.SIGNALFD4);
+        on(call -> signals.signalfd(call, 0), SystemCall.SIGNALFD);
+        on(call -> signals.signalfd(call, call.intArg(3)), SystemCall.SIGNALFD4);
+        on(signals::queue, SystemCall.RT_SIGQUEUEINFO);
+        on(signals::queueToThread, SystemCall.RT_TGSIGQUEUEINFO);
+        on(signals::pidfdSendSignal, SystemCall.PIDFD_SEND_SIGNAL);
     }
 
     private void addMemory(MemoryCalls memory) {
         on(memory::mmap, SystemCall.MMAP);
         on(memory::msync, SystemCall.MSYNC);
-        on(memory::futex, SystemCall.FUTEX);
+        on(memory::munmap, SystemCall.MUNMAP);
+        on(memory::mprotect, SystemCall.MPROTECT);
+        on(memory::mremap, SystemCall.MREMAP);
+        on(memory::mincore, SystemCall.MINCORE);
+        on(
+                _ -> 0,
+                SystemCall.MLOCK,
+                SystemCall.MLOCK2,
+                SystemCall.MUNLOCK,
+                SystemCall.MLOCKALL,
+                SystemCall.MUNLOCKALL);
+        on(new FutexCalls(kernel)::futex, SystemCall.FUTEX);
         on(memory::memfdCreate, SystemCall.MEMFD_CREATE);
         var segments = new SharedMemoryCalls(kernel, memory);
         on(segments::shmget, SystemCall.SHMGET);
@@ -212,39 +182,68 @@ final class CallTable {
                 SystemCall.GETUID,
                 SystemCall.GETEUID,
                 SystemCall.GETGID,
-                SystemCall.GETEGID);
+                SystemCall.GETEGID,
+                SystemCall.SETFSUID,
+                SystemCall.SETFSGID);
+        on(_ -> 0, SystemCall.GETGROUPS);
+        on(call -> call.intArg(0) == -1 ? 0 : -Errno.EINVAL, SystemCall.PERSONALITY);
         on(machine::getresuid, SystemCall.GETRESUID, SystemCall.GETRESGID);
         on(call -> machine.setIds(call, 1), SystemCall.SETUID, SystemCall.SETGID);
         on(call -> machine.setIds(call, 2), SystemCall.SETREUID, SystemCall.SETREGID);
         on(call -> machine.setIds(call, 3), SystemCall.SETRESUID, SystemCall.SETRESGID);
-        on(_ -> MachineCalls.DEFAULT_PRIORITY, SystemCall.GETPRIORITY);
-        on(machine::schedGetparam, SystemCall.SCHED_GETPARAM);
+        on(machine::capset, SystemCall.CAPSET);
         on(machine::capget, SystemCall.CAPGET);
         on(machine::getrandom, SystemCall.GETRANDOM);
         on(machine::uname, SystemCall.UNAME);
         on(machine::sysinfo, SystemCall.SYSINFO);
-        on(machine::statfs, SystemCall.STATFS, SystemCall.FSTATFS);
-        on(machine::schedGetaffinity, SystemCall.SCHED_GETAFFINITY);
+        var paths = new PathCalls(kernel);
+        on(
+                call -> machine.statfs(call, paths.isInMemory(call, plain(call, 0), 0)),
+                SystemCall.STATFS);
+        on(
+                call -> machine.statfs(call, paths.isInMemory(call, descriptor(call), EMPTY_PATH)),
+                SystemCall.FSTATFS);
         on(machine::getcpu, SystemCall.GETCPU);
-        on(call -> machine.getLimit(call, 0, 1), SystemCall.GETRLIMIT);
-        on(call -> machine.getLimit(call, 1, 3), SystemCall.PRLIMIT64);
     }
 
-    private void addDescriptors(DescriptorCalls descriptors, LockCalls locks) {
+    private void addScheduling(SchedulingCalls scheduling) {
+        on(call -> scheduling.limit(call, 0, call.intArg(0), 0, call.arg(1)), SystemCall.GETRLIMIT);
+        on(call -> scheduling.limit(call, 0, call.intArg(0), call.arg(1), 0), SystemCall.SETRLIMIT);
+        on(
+                call ->
+                        scheduling.limit(
+                                call, call.intArg(0), call.intArg(1), call.arg(2), call.arg(3)),
+                SystemCall.PRLIMIT64);
+        on(scheduling::getpriority, SystemCall.GETPRIORITY);
+        on(scheduling::setpriority, SystemCall.SETPRIORITY);
+        on(scheduling::getScheduler, SystemCall.SCHED_GETSCHEDULER);
+        on(scheduling::setScheduler, SystemCall.SCHED_SETSCHEDULER);
+        on(scheduling::getParam, SystemCall.SCHED_GETPARAM);
+        on(scheduling::setParam, SystemCall.SCHED_SETPARAM);
+        on(scheduling::priorityMin, SystemCall.SCHED_GET_PRIORITY_MIN);
+        on(scheduling::priorityMax, SystemCall.SCHED_GET_PRIORITY_MAX);
+        on(scheduling::roundRobinInterval, SystemCall.SCHED_RR_GET_INTERVAL);
+        on(scheduling::getAffinity, SystemCall.SCHED_GETAFFINITY);
+        on(scheduling::setAffinity, SystemCall.SCHED_SETAFFINITY);
+        on(_ -> 0, SystemCall.IOPRIO_GET, SystemCall.IOPRIO_SET);
+    }
+
+    private void addDescriptors(LockCalls locks) {
+        var descriptors = new DescriptorCalls(kernel, locks);
         on(descriptors::close, SystemCall.CLOSE);
         on(descriptors::closeRange, SystemCall.CLOSE_RANGE);
         on(descriptors::dup, SystemCall.DUP);
         on(descriptors::dup2, SystemCall.DUP2);
         on(descriptors::dup3, SystemCall.DUP3);
-        on(
-                call -> LockCalls.isLocking(call) ? locks.fcntl(call) : descriptors.fcntl(call),
-                SystemCall.FCNTL);
+        on(descriptors::fcntl, SystemCall.FCNTL);
         on(locks::flock, SystemCall.FLOCK);
-        on(descriptors::ioctl, SystemCall.IOCTL);
+        on(new IoctlCalls(kernel)::ioctl, SystemCall.IOCTL);
         on(call -> descriptors.pipe(call, 0), SystemCall.PIPE);
         on(call -> descriptors.pipe(call, call.intArg(1)), SystemCall.PIPE2);
-        on(descriptors::socketpair, SystemCall.SOCKETPAIR);
-        on(descriptors::eventfd, SystemCall.EVENTFD2);
+        on(call -> descriptors.eventfd(call, 0), SystemCall.EVENTFD);
+        on(call -> descriptors.eventfd(call, call.intArg(1)), SystemCall.EVENTFD2);
+        on(call -> descriptors.inotifyInit(call, 0), SystemCall.INOTIFY_INIT);
+        on(call -> descriptors.inotifyInit(call, call.intArg(0)), SystemCall.INOTIFY_INIT1);
     }
 
     private void addTransfers(TransferCalls transfers) {
@@ -254,10 +253,15 @@ final class CallTable {
         on(call -> transfers.readAt(call, GuestBuffers.vector(call)), SystemCall.PREADV);
         on(call -> transfers.write(call, GuestBuffers.single(call), 0), SystemCall.WRITE);
         on(call -> transfers.write(call, GuestBuffers.vector(call), 0), SystemCall.WRITEV);
-        on(call -> transfers.writeAt(call, GuestBuffers.single(call)), SystemCall.PWRITE64);
-        on(call -> transfers.writeAt(call, GuestBuffers.vector(call)), SystemCall.PWRITEV);
+        on(call -> transfers.writeAt(call, GuestBuffers.single(call), 0), SystemCall.PWRITE64);
+        on(call -> transfers.writeAt(call, GuestBuffers.vector(call), 0), SystemCall.PWRITEV);
         on(call -> call.description(0).seek(call.arg(1), call.intArg(2)), SystemCall.LSEEK);
-        on(transfers::sendfile, SystemCall.SENDFILE);
+        on(transfers::preadv2, SystemCall.PREADV2);
+        on(transfers::pwritev2, SystemCall.PWRITEV2);
+        var copies = new CopyCalls(kernel, transfers);
+        on(copies::sendfile, SystemCall.SENDFILE);
+        on(copies::splice, SystemCall.SPLICE);
+        on(copies::copyFileRange, SystemCall.COPY_FILE_RANGE);
         var messages = new MessageCalls(kernel, transfers);
         on(messages::recvfrom, SystemCall.RECVFROM);
         on(messages::recvmsg, SystemCall.RECVMSG);
@@ -272,15 +276,21 @@ final class CallTable {
         on(polls::ppoll, SystemCall.PPOLL);
         on(polls::select, SystemCall.SELECT);
         on(polls::pselect, SystemCall.PSELECT6);
-        on(call -> polls.epollCreate(call, 0), SystemCall.EPOLL_CREATE);
+        on(
+                call -> call.intArg(0) <= 0 ? -Errno.EINVAL : polls.epollCreate(call, 0),
+                SystemCall.EPOLL_CREATE);
         on(call -> polls.epollCreate(call, call.arg(0)), SystemCall.EPOLL_CREATE1);
         on(polls::epollCtl, SystemCall.EPOLL_CTL);
         on(call -> polls.epollWait(call, 0), SystemCall.EPOLL_WAIT);
         on(call -> polls.epollWait(call, call.arg(4)), SystemCall.EPOLL_PWAIT);
+        on(
+                call -> polls.epollWait(call, call.arg(4), call.timespec(call.arg(3))),
+                SystemCall.EPOLL_PWAIT2);
     }
 
     private void addNetwork(NetworkCalls network) {
         on(network::socket, SystemCall.SOCKET);
+        on(network::socketpair, SystemCall.SOCKETPAIR);
         on(network::bind, SystemCall.BIND);
         on(network::listen, SystemCall.LISTEN);
         on(call -> network.accept(call, 0), SystemCall.ACCEPT);
@@ -289,8 +299,9 @@ final class CallTable {
         on(network::shutdown, SystemCall.SHUTDOWN);
         on(network::getsockname, SystemCall.GETSOCKNAME);
         on(network::getpeername, SystemCall.GETPEERNAME);
-        on(SocketOptionCalls::get, SystemCall.GETSOCKOPT);
-        on(SocketOptionCalls::set, SystemCall.SETSOCKOPT);
+        var options = new SocketOptionCalls(kernel);
+        on(options::get, SystemCall.GETSOCKOPT);
+        on(options::set, SystemCall.SETSOCKOPT);
     }
 
     private void addPaths(PathCalls paths) {
@@ -304,16 +315,14 @@ final class CallTable {
                 call -> paths.open(call, plain(call, 0), PathCalls.CREAT_FLAGS, call.intArg(1)),
                 SystemCall.CREAT);
         on(call -> paths.stat(call, plain(call, 0), call.arg(1), 0), SystemCall.STAT);
-        on(
-                call -> paths.stat(call, plain(call, 0), call.arg(1), PathCalls.NO_FOLLOW),
-                SystemCall.LSTAT);
+        on(call -> paths.stat(call, plain(call, 0), call.arg(1), NO_FOLLOW), SystemCall.LSTAT);
         on(
                 call -> paths.stat(call, at(call, 0), call.arg(2), call.intArg(3)),
                 SystemCall.NEWFSTATAT);
-        on(call -> paths.access(call, plain(call, 0), call.intArg(1)), SystemCall.ACCESS);
+        on(call -> paths.access(call, plain(call, 0), call.intArg(1), 0), SystemCall.ACCESS);
+        on(call -> paths.access(call, at(call, 0), call.intArg(2), 0), SystemCall.FACCESSAT);
         on(
-                call -> paths.access(call, at(call, 0), call.intArg(2)),
-                SystemCall.FACCESSAT,
+                call -> paths.access(call, at(call, 0), call.intArg(2), call.intArg(3)),
                 SystemCall.FACCESSAT2);
         on(
                 call -> paths.readlink(call, plain(call, 0), call.arg(1), call.intArg(2)),
@@ -325,7 +334,13 @@ final class CallTable {
         on(call -> paths.chdir(call, itself(call)), SystemCall.FCHDIR);
         on(paths::getcwd, SystemCall.GETCWD);
         on(paths::umask, SystemCall.UMASK);
-        var entries = new DirectoryEntryCalls(kernel, paths);
+        on(paths::addWatch, SystemCall.INOTIFY_ADD_WATCH);
+        on(paths::removeWatch, SystemCall.INOTIFY_RM_WATCH);
+    }
+
+    private void addEntries(DirectoryEntryCalls entries) {
+        on(call -> entries.mknod(call, plain(call, 0), call.intArg(1)), SystemCall.MKNOD);
+        on(call -> entries.mknod(call, at(call, 0), call.intArg(2)), SystemCall.MKNODAT);
         on(call -> entries.mkdir(call, plain(call, 0), call.intArg(1)), SystemCall.MKDIR);
         on(call -> entries.mkdir(call, at(call, 0), call.intArg(2)), SystemCall.MKDIRAT);
         on(call -> entries.remove(call, plain(call, 0), false), SystemCall.UNLINK);
@@ -336,18 +351,69 @@ final class CallTable {
         on(
                 call -> entries.rename(call, at(call, 0), at(call, 2), call.intArg(4)),
                 SystemCall.RENAMEAT2);
-        on(call -> entries.link(call, plain(call, 0), plain(call, 1)), SystemCall.LINK);
-        on(call -> entries.link(call, at(call, 0), at(call, 2)), SystemCall.LINKAT);
+        on(call -> entries.link(call, plain(call, 0), plain(call, 1), 0), SystemCall.LINK);
+        on(call -> entries.link(call, at(call, 0), at(call, 2), call.intArg(4)), SystemCall.LINKAT);
         on(call -> entries.symlink(call, plain(call, 1)), SystemCall.SYMLINK);
         on(call -> entries.symlink(call, at(call, 1)), SystemCall.SYMLINKAT);
-        on(call -> entries.chmod(call, plain(call, 0), call.intArg(1)), SystemCall.CHMOD);
-
-        on(call -> entries.chmod(call, at(call, 0), call.intArg(2)), SystemCall.FCHMODAT);
-        on(call -> entries.chown(call, 1), SystemCall.CHOWN, SystemCall.LCHOWN, SystemCall.FCHOWN);
-        on(call -> entries.chown(call, 2), SystemCall.FCHOWNAT);
-        on(call -> entries.utime(call, plain(call, 0)), SystemCall.UTIME);
-        on(entries::utimensat, SystemCall.UTIMENSAT);
         on(call -> entries.truncate(call, plain(call, 0)), SystemCall.TRUNCATE);
+    }
+
+    private void addAttributes(AttributeCalls attributes) {
+        on(call -> attributes.chmod(call, plain(call, 0), 0, call.intArg(1)), SystemCall.CHMOD);
+        on(
+                call -> attributes.chmod(call, descriptor(call), EMPTY_PATH, call.intArg(1)),
+                SystemCall.FCHMOD);
+        on(call -> attributes.chmod(call, at(call, 0), 0, call.intArg(2)), SystemCall.FCHMODAT);
+        onFile(
+                (call, path, flags) -> attributes.chown(call, path, flags, 1),
+                SystemCall.CHOWN,
+                SystemCall.LCHOWN,
+                SystemCall.FCHOWN);
+        on(call -> attributes.chown(call, at(call, 0), call.intArg(4), 2), SystemCall.FCHOWNAT);
+        on(call -> attributes.utime(call, plain(call, 0)), SystemCall.UTIME);
+        on(call -> attributes.utimes(call, plain(call, 0), call.arg(1)), SystemCall.UTIMES);
+        on(call -> attributes.utimes(call, at(call, 0), call.arg(2)), SystemCall.FUTIMESAT);
+        on(attributes::utimensat, SystemCall.UTIMENSAT);
+        onFile(
+                attributes::getxattr,
+                SystemCall.GETXATTR,
+                SystemCall.LGETXATTR,
+                SystemCall.FGETXATTR);
+        onFile(
+                attributes::setxattr,
+                SystemCall.SETXATTR,
+                SystemCall.LSETXATTR,
+                SystemCall.FSETXATTR);
+        onFile(
+                attributes::listxattr,
+                SystemCall.LISTXATTR,
+                SystemCall.LLISTXATTR,
+                SystemCall.FLISTXATTR);
+        onFile(
+                attributes::removexattr,
+                SystemCall.REMOVEXATTR,
+                SystemCall.LREMOVEXATTR,
+                SystemCall.FREMOVEXATTR);
+    }
+
+    /// Handles a call on the file in its first argument.
+    @FunctionalInterface
+    private interface FileHandler {
+        long handle(InterceptedCall call, PathArgument path, int flags);
+    }
+
+    /// Adds the three forms of a call: by path, by path without following a link, and by
+    /// descriptor.
+    private void onFile(
+            FileHandler handler, SystemCall byPath, SystemCall ofLink, SystemCall byDescriptor) {
+        on(call -> handler.handle(call, plain(call, 0), 0), byPath);
+        on(call -> handler.handle(call, plain(call, 0), NO_FOLLOW), ofLink);
+        on(call -> handler.handle(call, descriptor(call), EMPTY_PATH), byDescriptor);
+    }
+
+    private static PathArgument descriptor(InterceptedCall call) {
+        call.description(0);
+        return new PathArgument(call.intArg(0), "");
     }
 
     private static PathArgument plain(InterceptedCall call, int index) {
@@ -364,7 +430,7 @@ final class CallTable {
 
     private void addFiles(OpenFileCalls files) {
         on(files::fstat, SystemCall.FSTAT);
-        on(files::fchmod, SystemCall.FCHMOD);
+        on(files::advise, SystemCall.FADVISE64, SystemCall.READAHEAD, SystemCall.SYNC_FILE_RANGE);
         on(files::getdents, SystemCall.GETDENTS64);
         on(files::ftruncate, SystemCall.FTRUNCATE);
         on(files::fallocate, SystemCall.FALLOCATE);

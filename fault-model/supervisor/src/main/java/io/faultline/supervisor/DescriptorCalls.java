@@ -1,59 +1,59 @@
 package io.faultline.supervisor;
 
-import io.faultline.jdk.Errno;
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
+import io.faultline.linux.OpenFlags;
+import io.faultline.linux.abi.FcntlCommand;
 import io.faultline.supervisor.amd64.Abi;
 import io.faultline.supervisor.file.EventCounter;
-import io.faultline.supervisor.file.OpenFile;
+import io.faultline.supervisor.file.InetSocket;
 import io.faultline.supervisor.file.OpenFileDescription;
-import io.faultline.supervisor.file.OpenFlags;
-import io.faultline.supervisor.file.PipeEnd;
-import io.faultline.supervisor.file.UnixSocket;
-import io.faultline.supervisor.ptrace.ErrnoException;
+import io.faultline.supervisor.file.Pipe;
 
 import java.util.List;
 
 /// The simulated kernel's handlers for the system calls that manage file descriptors: `close`,
-/// `dup`, `fcntl`, `ioctl`, `pipe`, `socketpair` and `eventfd`.
-record DescriptorCalls(Kernel kernel) {
-    private static final int F_DUPFD = 0;
-    private static final int F_GETFD = 1;
-    private static final int F_SETFD = 2;
-    private static final int F_GETFL = 3;
-    private static final int F_SETFL = 4;
-    private static final int F_DUPFD_CLOEXEC = 1030;
+/// `dup`, `fcntl`, `pipe`, `eventfd` and `inotify_init`.
+record DescriptorCalls(Kernel kernel, LockCalls locks) {
     private static final int FD_CLOEXEC = 1;
-
-    private static final int FIONREAD = 0x541B;
-    private static final int FIONBIO = 0x5421;
-    private static final int FIONCLEX = 0x5450;
-    private static final int FIOCLEX = 0x5451;
-
     private static final int CLOSE_RANGE_CLOEXEC = 4;
     private static final int EFD_SEMAPHORE = 1;
+    private static final int F_OWNER_PID = 1;
+    private static final int F_OWNER_PGRP = 2;
 
+    /// Validates the flags of a call that accepts only `O_NONBLOCK` and `O_CLOEXEC`.
+    static int creationFlags(int flags) {
+        ErrnoException.failIf(
+                (flags & ~(OpenFlags.NON_BLOCKING | OpenFlags.CLOSE_ON_EXEC)) != 0, Errno.EINVAL);
+        return flags;
+    }
+
+    /// With `SO_LINGER`, the last close of a socket waits until the peer has acknowledged its data.
     long close(InterceptedCall call) {
-        close(call.process, call.intArg(0));
+        if (call.isRetry()) {
+            return 0;
+        }
+        var description = call.process.descriptors.get(call.intArg(0));
+        call.process.descriptors.close(call.intArg(0));
+        if (!description.isOpen()
+                && description instanceof InetSocket socket
+                && socket.isStream()) {
+            return call.timeout(socket.tcp().linger())
+                    .await(() -> socket.tcp().linger() == 0, InterceptedCall.OnSignal.WAIT);
+        }
         return 0;
     }
 
-    /// Closing any descriptor of a file releases the process's POSIX locks on it.
-    private void close(GuestProcess process, int number) {
-        if (process.descriptors.get(number) instanceof OpenFile file
-                && process.locked.remove(file.node())) {
-            file.node().unlockAll(process);
-            kernel.scheduler().recheck();
-        }
-        process.descriptors.close(number);
-    }
-
     long closeRange(InterceptedCall call) {
+        long first = Integer.toUnsignedLong(call.intArg(0));
+        long last = Integer.toUnsignedLong(call.intArg(1));
+        ErrnoException.failIf(first > last, Errno.EINVAL);
         for (int number : call.process.descriptors.numbers()) {
-            if (number >= Integer.toUnsignedLong(call.intArg(0))
-                    && number <= Integer.toUnsignedLong(call.intArg(1))) {
+            if (number >= first && number <= last) {
                 if (call.hasFlag(2, CLOSE_RANGE_CLOEXEC)) {
                     call.process.descriptors.setCloseOnExec(number, true);
                 } else {
-                    close(call.process, number);
+                    call.process.descriptors.close(number);
                 }
             }
         }
@@ -65,14 +65,17 @@ record DescriptorCalls(Kernel kernel) {
     }
 
     long dup2(InterceptedCall call) {
-        var descriptors = call.process.descriptors;
-        boolean closesOnExec =
-                call.intArg(0) == call.intArg(1) && descriptors.closesOnExec(call.intArg(0));
-        return descriptors.put(call.intArg(1), call.description(0), closesOnExec);
+        var description = call.description(0);
+        return call.intArg(0) == call.intArg(1)
+                ? call.intArg(0)
+                : call.process.descriptors.put(call.intArg(1), description, false);
     }
 
     long dup3(InterceptedCall call) {
-        ErrnoException.failIf(call.intArg(0) == call.intArg(1), Errno.EINVAL);
+        ErrnoException.failIf(
+                call.intArg(0) == call.intArg(1)
+                        || (call.intArg(2) & ~OpenFlags.CLOSE_ON_EXEC) != 0,
+                Errno.EINVAL);
         return call.process.descriptors.put(
                 call.intArg(1), call.description(0), call.hasFlag(2, OpenFlags.CLOSE_ON_EXEC));
     }
@@ -80,81 +83,85 @@ record DescriptorCalls(Kernel kernel) {
     long fcntl(InterceptedCall call) {
         var descriptors = call.process.descriptors;
         var description = call.description(0);
-        int command = call.intArg(1);
+        var command = kernel.lookUp(FcntlCommand.TABLE, call.intArg(1));
+        int argument = call.intArg(2);
         return switch (command) {
-            case F_DUPFD, F_DUPFD_CLOEXEC ->
-                    descriptors.add(description, call.intArg(2), command == F_DUPFD_CLOEXEC);
+            case F_DUPFD, F_DUPFD_CLOEXEC -> {
+                ErrnoException.failIf(
+                        argument < 0 || argument >= descriptors.limit(), Errno.EINVAL);
+                yield descriptors.add(
+                        description, argument, command == FcntlCommand.F_DUPFD_CLOEXEC);
+            }
             case F_GETFD -> descriptors.closesOnExec(call.intArg(0)) ? FD_CLOEXEC : 0;
-            case F_GETFL -> description.flags();
             case F_SETFD -> {
                 descriptors.setCloseOnExec(call.intArg(0), call.hasFlag(2, FD_CLOEXEC));
                 yield 0;
             }
+            case F_GETFL -> description.flags();
             case F_SETFL -> {
-                description.setFlags(call.intArg(2));
+                description.setFlags(argument);
                 yield 0;
             }
-            default -> throw kernel.unsupported("the fcntl command " + command, Errno.EINVAL);
+            case F_GETLK, F_SETLK, F_SETLKW, F_OFD_GETLK, F_OFD_SETLK, F_OFD_SETLKW ->
+                    locks.fcntl(call, command);
+            case F_SETOWN -> {
+                description.setOwner(argument);
+                yield 0;
+            }
+            case F_GETOWN -> description.owner();
+            case F_GETOWN_EX -> {
+                call.memory.write(
+                        call.arg(2),
+                        Abi.struct(Long.BYTES)
+                                .putInt(description.owner() < 0 ? F_OWNER_PGRP : F_OWNER_PID)
+                                .putInt(Math.abs(description.owner())));
+                yield 0;
+            }
+            case F_GETPIPE_SZ -> call.description(0, Pipe.End.class, Errno.EBADF).capacity();
+            case F_SETPIPE_SZ ->
+                    call.description(0, Pipe.End.class, Errno.EBADF).setCapacity(argument);
+            case F_SETSIG,
+                    F_SETLEASE,
+                    F_GETLEASE,
+                    F_NOTIFY,
+                    F_ADD_SEALS,
+                    F_GET_SEALS,
+                    F_SET_RW_HINT ->
+                    throw kernel.refuse(command);
         };
-    }
-
-    /// A host has no terminal or block device, so Linux would refuse most other requests, too.
-    long ioctl(InterceptedCall call) {
-        var description = call.description(0);
-        int request = call.intArg(1);
-        switch (request) {
-            case FIONREAD -> call.memory.writeInt(call.arg(2), description.available());
-            case FIONBIO ->
-                    description.setFlags(
-                            call.memory.readInt(call.arg(2)) == 0
-                                    ? description.flags() & ~OpenFlags.NON_BLOCKING
-                                    : description.flags() | OpenFlags.NON_BLOCKING);
-            case FIOCLEX, FIONCLEX ->
-                    call.process.descriptors.setCloseOnExec(call.intArg(0), request == FIOCLEX);
-            default -> throw new ErrnoException(Errno.ENOTTY);
-        }
-        return 0;
     }
 
     long pipe(InterceptedCall call, int flags) {
         return addPair(
                 call,
                 call.arg(0),
-                PipeEnd.pipe(flags & OpenFlags.NON_BLOCKING, kernel.scheduler()::recheck),
+                Pipe.create(creationFlags(flags), kernel.scheduler()::recheck),
                 flags);
     }
 
-    long socketpair(InterceptedCall call) {
-        int flags = call.intArg(1);
-        ErrnoException.failIf(call.intArg(0) != SocketAddresses.AF_UNIX, Errno.EOPNOTSUPP);
-        return addPair(
-                call,
-                call.arg(3),
-                UnixSocket.pair(
-                        UnixSocket.Type.of(flags & NetworkCalls.TYPE_BITS),
-                        flags & OpenFlags.NON_BLOCKING,
-                        kernel.scheduler()::recheck),
-                flags);
-    }
-
-    private static long addPair(
+    static long addPair(
             InterceptedCall call,
             long address,
             List<? extends OpenFileDescription> ends,
             int flags) {
+        call.process.descriptors.requireFree(2);
         var numbers = Abi.struct(2 * Integer.BYTES);
         ends.forEach(end -> numbers.putInt(call.process.descriptors.add(end, flags)));
         call.memory.write(address, numbers);
         return 0;
     }
 
-    long eventfd(InterceptedCall call) {
+    long eventfd(InterceptedCall call, int flags) {
         var counter =
                 new EventCounter(
                         Integer.toUnsignedLong(call.intArg(0)),
-                        call.hasFlag(1, EFD_SEMAPHORE),
-                        call.intArg(1) & OpenFlags.NON_BLOCKING,
+                        (flags & EFD_SEMAPHORE) != 0,
+                        creationFlags(flags & ~EFD_SEMAPHORE),
                         kernel.scheduler()::recheck);
-        return call.process.descriptors.add(counter, call.arg(1));
+        return call.process.descriptors.add(counter, flags);
+    }
+
+    long inotifyInit(InterceptedCall call, int flags) {
+        return call.process.descriptors.add(kernel.files().newInotify(creationFlags(flags)), flags);
     }
 }

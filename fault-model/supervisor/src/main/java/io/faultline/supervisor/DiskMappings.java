@@ -1,32 +1,67 @@
 package io.faultline.supervisor;
 
-import io.faultline.jdk.Disk;
+import io.faultline.linux.Disk;
 import io.faultline.supervisor.file.OpenFile;
-
-import java.util.ArrayList;
-import java.util.List;
 
 /// Registers native guests' writable `MAP_SHARED` file mappings with the simulated disk. The disk
 /// model identifies a mapping by address, but addresses are not unique across processes, so each
 /// mapping is given a host-wide range of keys instead.
 final class DiskMappings {
+    private static final long UNREGISTERED = -1;
+
     private final Disk disk;
-    private final List<Long> keys = new ArrayList<>();
     private long nextKey;
 
     DiskMappings(Disk disk) {
         this.disk = disk;
     }
 
-    /// @return the key of its first byte
-    long add(OpenFile file, long from, long length) {
-        file.map(from, length, nextKey);
-        keys.add(nextKey);
-        nextKey += length;
-        return keys.getLast();
+    /// A shared mapping of a file that is open for writing. It keeps the file open until no process
+    /// maps any part of it.
+    final class Mapping {
+        private final OpenFile file;
+        private final long from;
+        private final long length;
+        private long key = UNREGISTERED;
+        private int references;
+
+        private Mapping(OpenFile file, long from, long length) {
+            this.file = file;
+            this.from = from;
+            this.length = length;
+        }
+
+        OpenFile file() {
+            return file;
+        }
+
+        /// From now on, the disk looks for stores to its pages.
+        void allowStores() {
+            if (key == UNREGISTERED) {
+                key = nextKey;
+                nextKey += length;
+                file.map(from, length, key);
+            }
+        }
+
+        boolean allowsStores() {
+            return key != UNREGISTERED;
+        }
+
+        void retain() {
+            references++;
+            file.retain();
+        }
+
+        void release() {
+            if (--references == 0 && allowsStores()) {
+                disk.unmap(key);
+            }
+            file.release();
+        }
     }
 
-    void unmapAll() {
-        keys.forEach(disk::unmap);
+    Mapping create(OpenFile file, long from, long length) {
+        return new Mapping(file, from, length);
     }
 }

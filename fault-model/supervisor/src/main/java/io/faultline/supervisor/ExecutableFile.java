@@ -1,20 +1,27 @@
 package io.faultline.supervisor;
 
-import io.faultline.jdk.Errno;
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
+import io.faultline.linux.OpenFlags;
+import io.faultline.supervisor.file.ElfFile;
 import io.faultline.supervisor.file.FileType;
 import io.faultline.supervisor.file.MountTable.Location;
-import io.faultline.supervisor.file.OpenFlags;
-import io.faultline.supervisor.ptrace.ErrnoException;
+import io.faultline.supervisor.file.OpenFile;
+import io.faultline.supervisor.ptrace.GuestLauncher;
+import io.faultline.supervisor.ptrace.GuestText;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /// The binary that `execve(2)` loads for a path. The supervisor resolves the interpreter of a
-/// script, because the real kernel would look for it outside the host.
+/// script or binary, because the real kernel would look for it outside the host.
 ///
 /// @param leading for a script, the words that replace the first argument; else empty
-record ExecutableFile(Location location, List<String> leading) {
+/// @param relink present if the dynamic linker is a file of the host
+record ExecutableFile(
+        Location location, List<String> leading, Optional<GuestLauncher.Relink> relink) {
 
     /// `BINPRM_BUF_SIZE`, and how many scripts may interpret each other.
     private static final int FIRST_LINE = 256;
@@ -32,10 +39,13 @@ record ExecutableFile(Location location, List<String> leading) {
                                     process.directory,
                                     kernel.systemFiles().followLink(process, leading.getFirst()),
                                     true);
-            var start = start(kernel, location);
+            var start = read(kernel, location, it -> GuestText.decode(it.readAt(0, FIRST_LINE)));
             if (!start.startsWith("#!")) {
                 ErrnoException.failIf(!start.startsWith("\177ELF"), Errno.ENOEXEC);
-                return new ExecutableFile(location, scripts == 0 ? List.of() : leading);
+                return new ExecutableFile(
+                        location,
+                        scripts == 0 ? List.of() : leading,
+                        relink(kernel, process, location));
             }
             // All text after the interpreter is one argument.
             leading.addAll(
@@ -49,21 +59,43 @@ record ExecutableFile(Location location, List<String> leading) {
         throw new ErrnoException(Errno.ELOOP);
     }
 
-    private static String start(Kernel kernel, Location location) {
+    private static Optional<GuestLauncher.Relink> relink(
+            Kernel kernel, GuestProcess process, Location binary) {
+        return read(kernel, binary, it -> new ElfFile(it::readAt).interpreter())
+                .flatMap(interpreter -> {
+                    var linker =
+                            kernel.mounts().resolve(process.directory, interpreter.path(), true);
+                    boolean isReal =
+                            interpreter.path().startsWith("/")
+                                    && linker.name().equals(linker.real());
+                    return isReal
+                            ? Optional.empty()
+                            : Optional.of(
+                                    read(
+                                            kernel,
+                                            linker,
+                                            _ ->
+                                                    new GuestLauncher.Relink(
+                                                            linker.real(), interpreter::replace)));
+                });
+    }
+
+    /// Opens an executable file for as long as a function reads it.
+    private static <T> T read(Kernel kernel, Location location, Function<OpenFile, T> reader) {
         var stat = kernel.files().stat(location);
         ErrnoException.failIf(
                 !FileType.REGULAR.isOf(stat) || (stat.mode() & OWNER_EXECUTE) == 0, Errno.EACCES);
         var file = kernel.files().open(location, OpenFlags.READ_ONLY, 0);
         file.retain();
         try {
-            return new String(file.readAt(0, FIRST_LINE), StandardCharsets.UTF_8);
+            return reader.apply(file);
         } finally {
             file.release();
         }
     }
 
-    /// Whether guests know the binary by another name than the real kernel does.
-    boolean hasPrivatePath() {
-        return !location.name().equals(location.real());
+    GuestLauncher.Binary binary() {
+        return new GuestLauncher.Binary(
+                location.real(), !location.name().equals(location.real()), relink);
     }
 }

@@ -14,6 +14,8 @@ final class Futexes {
     /// In the order in which they began to wait.
     private final Map<InterceptedCall, Waiter> waiters = new LinkedHashMap<>();
 
+    private long unlocks;
+
     private record Waiter(AddressSpace.Word word, int bits) {}
 
     Futexes(GuestScheduler scheduler) {
@@ -22,6 +24,16 @@ final class Futexes {
 
     void enqueue(InterceptedCall call, AddressSpace.Word word, int bits) {
         waiters.put(call, new Waiter(word, bits));
+    }
+
+    /// Counts the releases of priority-inheriting futexes. Their waiters try again after each.
+    long unlocks() {
+        return unlocks;
+    }
+
+    void unlocked() {
+        unlocks++;
+        scheduler.recheck();
     }
 
     void cancel(InterceptedCall call) {

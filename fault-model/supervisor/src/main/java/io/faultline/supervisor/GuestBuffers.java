@@ -1,7 +1,7 @@
 package io.faultline.supervisor;
 
-import io.faultline.jdk.Errno;
-import io.faultline.supervisor.ptrace.ErrnoException;
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
 import io.faultline.supervisor.ptrace.GuestMemory;
 
 /// The buffers in a native guest's memory that a read or write system call uses, with scatter and

@@ -2,6 +2,9 @@ package io.faultline.supervisor;
 
 import io.faultline.supervisor.ptrace.SharedPages;
 
+import java.util.LinkedHashSet;
+import java.util.Set;
+
 /// The virtual monotonic and real-time clocks of a host, as its native guest processes read them.
 /// System calls and clock reads cost a little virtual time, so within a step these clocks run ahead
 /// of the simulation, which catches up before the next step.
@@ -11,6 +14,11 @@ final class GuestClock {
     /// How often a thread may read the clock without a system call before others run.
     private static final int READS = 1000;
 
+    /// How often it may lock a mutex likewise. A loop that polls under a mutex makes no system
+    /// call.
+    private static final int LOCKS = 10_000;
+
+    private final Set<IntervalTimer> realtimeTimers = new LinkedHashSet<>();
     private final SimulatedHost host;
     private final SharedPages shared;
     private long monotonic;
@@ -39,12 +47,17 @@ final class GuestClock {
 
     /// Writes the time to the shared page, before a guest runs its own code.
     void publish() {
-        shared.setClock(monotonic, realtimeOffset, READS);
+        shared.setClock(monotonic, realtimeOffset, READS, LOCKS);
     }
 
     /// Reads the time back from the shared page, after the guest has stopped.
     void collect() {
         monotonic = Math.max(monotonic, shared.clock());
+    }
+
+    /// The timers that wait for a time on the real-time clock.
+    Set<IntervalTimer> realtimeTimers() {
+        return realtimeTimers;
     }
 
     void advance(long nanos) {

@@ -1,19 +1,19 @@
 package io.faultline.supervisor;
 
 import io.faultline.supervisor.file.DescriptorTable;
-import io.faultline.supervisor.file.FileNode;
 import io.faultline.supervisor.file.OpenFile;
+import io.faultline.supervisor.file.OpenFileDescription;
 import io.faultline.supervisor.ptrace.Tracee;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 
 /// The simulated kernel's state of one native guest process: its threads, file descriptors, pending
 /// signals, timers, working directory and exit status.
@@ -26,9 +26,6 @@ final class GuestProcess {
 
     /// The signals that every thread had blocked when they were sent.
     final PendingSignals pending = new PendingSignals();
-
-    /// The files on which it may hold POSIX locks.
-    final Set<FileNode> locked = new HashSet<>();
 
     /// The real descriptors of the files that it has mapped.
     final Map<OpenFile, Long> mapped = new HashMap<>(); // never iterated
@@ -48,13 +45,26 @@ final class GuestProcess {
     int umask = DEFAULT_UMASK;
     int parentDeathSignal;
     int exitedChildren;
-    long cpuNanos;
+    boolean isSubreaper;
+    ResourceLimits limits = new ResourceLimits();
+    SchedulingCalls.Settings scheduling = SchedulingCalls.Settings.DEFAULT;
+    final ProcessorTime cpu = new ProcessorTime();
+
+    /// Whether `munmap`, `mprotect` and `mremap` stop, which they do from its first shared mapping
+    /// on.
+    boolean interceptsMappings;
+
+    /// The `struct sigaction` that it has last set for `SIGSEGV`; null for the default.
+    byte[] faultAction;
+
+    /// The loops with a counter that have ended after their thread gave way.
+    final List<Set<Long>> waitingLoops = new ArrayList<>(0);
 
     /// Notifies its [SignalFile]s of a new signal.
     Runnable signalled = () -> {};
 
-    /// `ITIMER_REAL`; null until it is first set.
-    IntervalTimer alarm;
+    /// The timers of `setitimer`, by number.
+    final SortedMap<Integer, IntervalTimer> intervalTimers = new TreeMap<>();
 
     /// The timers from `timer_create`, by id.
     final SortedMap<Integer, TimerCalls.PosixTimer> timers = new TreeMap<>();
@@ -69,9 +79,11 @@ final class GuestProcess {
     OptionalInt status = OptionalInt.empty();
 
     /// Creates the host's first process.
-    GuestProcess(int id) {
+    ///
+    /// @param inodes supplies the inode numbers of sockets and pipes
+    GuestProcess(int id, LongSupplier inodes) {
         this.id = id;
-        descriptors = new DescriptorTable();
+        descriptors = new DescriptorTable(inodes, this::closing);
         group = id;
         session = id;
     }
@@ -79,15 +91,26 @@ final class GuestProcess {
     GuestProcess(int id, GuestProcess parent, boolean sharesMemory) {
         this.id = id;
         this.parent = parent;
-        descriptors = parent.descriptors.copy();
+        descriptors = parent.descriptors.copy(this::closing);
         mapped.putAll(parent.mapped);
-        memory = sharesMemory ? parent.memory : parent.memory.copy();
+        memory = sharesMemory ? parent.memory.share() : parent.memory.copy();
         executable = parent.executable;
         observer = parent.observer.forked();
         directory = parent.directory;
         group = parent.group;
         session = parent.session;
         umask = parent.umask;
+        limits = parent.limits.copy();
+        scheduling = parent.scheduling;
+        interceptsMappings = parent.interceptsMappings;
+        faultAction = parent.faultAction;
+    }
+
+    /// Closing any descriptor of a file releases the process's POSIX locks on it.
+    private void closing(OpenFileDescription description) {
+        if (description instanceof OpenFile file) {
+            file.unlockAll(this);
+        }
     }
 
     int parentId() {

@@ -1,6 +1,7 @@
 package io.faultline.supervisor;
 
-import io.faultline.jdk.Errno;
+import io.faultline.linux.Errno;
+import io.faultline.linux.abi.Facility;
 import io.faultline.supervisor.amd64.SystemCall;
 import io.faultline.supervisor.ptrace.ProcessorAffinity;
 import io.faultline.supervisor.ptrace.PtraceStop;
@@ -30,6 +31,9 @@ final class GuestScheduler {
     private static final long SPIN_SLEEP = 250_000;
 
     private static final int MOST_DOUBLINGS = 8;
+
+    /// After how many sleeps, about 10 s, a loop with a counter is taken to wait for nothing.
+    private static final int MOST_COUNTING_SLEEPS = 164;
 
     private final Kernel kernel;
     private final Consumer<Runnable> tracer;
@@ -158,7 +162,7 @@ final class GuestScheduler {
         while (true) {
             var stopped = resume(thread, signal);
             if (stopped.isEmpty()) {
-                return OptionalLong.of(SPIN_SLEEP << Math.min(thread.spins++, MOST_DOUBLINGS));
+                return spun(thread);
             }
             var stop = stopped.get();
             thread.spins = 0;
@@ -168,12 +172,17 @@ final class GuestScheduler {
                 return OptionalLong.empty();
             }
             if (stop.isIntercepted()) {
+                if (kernel.faults().observe(thread)) {
+                    continue;
+                }
+                SpinDetector.leftLoop(thread);
                 if (!attempt(begin(thread))) {
                     return OptionalLong.empty();
                 }
             } else if (stop.signal() == SignalDelivery.SIGSEGV
                     && thread.tracee.emulateTimestampRead(kernel.clock().monotonic())) {
                 kernel.clock().advance(TIMESTAMP_NANOS);
+                kernel.faults().restore(thread);
             } else {
                 signal = kernel.signals().arrived(thread, stop.signal());
                 continue;
@@ -182,6 +191,19 @@ final class GuestScheduler {
                 return OptionalLong.of(0);
             }
         }
+    }
+
+    /// Lets a thread that waits in a loop sleep.
+    private OptionalLong spun(GuestThread thread) {
+        if (!thread.countingLoop.isEmpty()) {
+            if (thread.spins >= MOST_COUNTING_SLEEPS) {
+                abortEndless(thread);
+            }
+            kernel.refuse(Facility.COUNTING_LOOPS);
+        }
+        long sleep = SPIN_SLEEP << Math.min(thread.spins++, MOST_DOUBLINGS);
+        thread.charge(sleep);
+        return OptionalLong.of(sleep);
     }
 
     private Optional<PtraceStop> resume(GuestThread thread, int signal) {
@@ -194,15 +216,7 @@ final class GuestScheduler {
     /// The real kernel has ended the process, which a fatal signal makes it do.
     private void died(GuestThread thread, PtraceStop stop) {
         if (spins.hasKilled()) {
-            kernel.host()
-                    .abort(
-                            "%s makes no progress: thread %s of %s (process %s) has computed for %s s without a system call, during which no other thread runs and virtual time stands still"
-                                    .formatted(
-                                            kernel.host().name(),
-                                            thread.id,
-                                            thread.process.name(),
-                                            thread.process.id,
-                                            spins.limit().toSeconds()));
+            abortEndless(thread);
             return;
         }
         int status = thread.tracee.exitStatus(stop);
@@ -212,10 +226,21 @@ final class GuestScheduler {
         kernel.processes().end(thread.process, status & ProcessTable.SIGNAL_BITS);
     }
 
+    private void abortEndless(GuestThread thread) {
+        kernel.host()
+                .abort(
+                        "%s makes no progress: thread %s of %s (process %s) has computed for %s s without a system call, during which no other thread runs and virtual time stands still"
+                                .formatted(
+                                        kernel.host().name(),
+                                        thread.id,
+                                        thread.process.name(),
+                                        thread.process.id,
+                                        spins.limit().toSeconds()));
+    }
+
     private InterceptedCall begin(GuestThread thread) {
         kernel.clock().advance(CALL_NANOS);
-        thread.cpuNanos += CALL_NANOS;
-        thread.process.cpuNanos += CALL_NANOS;
+        thread.charge(CALL_NANOS);
         thread.call = new InterceptedCall(thread, kernel.clock());
         if (kernel.host().tracesCalls()) {
             thread.call.details = new ArrayList<>();
@@ -237,6 +262,7 @@ final class GuestScheduler {
             result = interrupt(call);
         }
         thread.call = null;
+        call.release();
         if (call.details != null) {
             kernel.host().returned(call.traced(result == InterceptedCall.NO_RETURN ? 0 : result));
         }

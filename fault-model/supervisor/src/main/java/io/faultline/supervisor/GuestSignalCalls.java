@@ -1,7 +1,8 @@
 package io.faultline.supervisor;
 
-import io.faultline.jdk.Errno;
-import io.faultline.supervisor.ptrace.ErrnoException;
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
+import io.faultline.supervisor.ptrace.Tracee;
 
 /// The simulated kernel's handlers for sending and awaiting signals, such as `kill`, `sigsuspend`
 /// and `signalfd`. Process ids are simulated, so no signal leaves the host.
@@ -26,6 +27,35 @@ record GuestSignalCalls(Kernel kernel) {
                 .send(
                         kernel.processes().thread(call.intArg(index)),
                         signal(call, index + 1, SignalInfo.SI_TKILL));
+        return 0;
+    }
+
+    /// As `rt_sigqueueinfo(2)`.
+    long queue(InterceptedCall call) {
+        kernel.signals()
+                .send(kernel.processes().get(call.process, call.intArg(0)), queued(call, 1));
+        return 0;
+    }
+
+    long queueToThread(InterceptedCall call) {
+        kernel.signals().send(kernel.processes().thread(call.intArg(1)), queued(call, 2));
+        return 0;
+    }
+
+    /// @param index of the argument with the signal; its `siginfo_t` follows
+    private static SignalInfo queued(InterceptedCall call, int index) {
+        var info = call.memory.struct(call.arg(index + 1), Tracee.SIGNAL_INFO_SIZE);
+        return new SignalInfo(
+                signal(call, index, 0).number(), info.getInt(8), info.getInt(16), info.getLong(24));
+    }
+
+    long pidfdSendSignal(InterceptedCall call) {
+        var target = call.description(0, ProcessDescriptor.class, Errno.EBADF).process();
+        ErrnoException.failIf(!kernel.processes().all().contains(target), Errno.ESRCH);
+        kernel.signals()
+                .send(
+                        target,
+                        call.arg(2) == 0 ? signal(call, 1, SignalInfo.SI_USER) : queued(call, 1));
         return 0;
     }
 
@@ -58,14 +88,18 @@ record GuestSignalCalls(Kernel kernel) {
                         -Errno.EAGAIN);
     }
 
-    long signalfd(InterceptedCall call) {
+    long signalfd(InterceptedCall call, int flags) {
         long mask = call.memory.readLong(call.arg(1));
         if (call.intArg(0) != -1) {
             call.description(0, SignalFile.class, Errno.EINVAL).watch(mask);
             return call.intArg(0);
         }
-        var file = new SignalFile(call.process, call.intArg(3), kernel.scheduler()::recheck);
+        var file =
+                new SignalFile(
+                        call.process,
+                        DescriptorCalls.creationFlags(flags),
+                        kernel.scheduler()::recheck);
         file.watch(mask);
-        return call.process.descriptors.add(file, call.arg(3));
+        return call.process.descriptors.add(file, flags);
     }
 }

@@ -2,6 +2,8 @@ package io.faultline.supervisor;
 
 import io.faultline.supervisor.ptrace.Tracee;
 
+import java.util.Set;
+
 /// The simulated kernel's state of one native guest thread, backed by a real thread under `ptrace`.
 /// The thread "blocks" by staying in its `ptrace` stop.
 final class GuestThread {
@@ -19,7 +21,11 @@ final class GuestThread {
     /// How often in a row it was found in a loop that changes nothing.
     int spins;
 
-    long cpuNanos;
+    /// The addresses of a loop with a counter in which it has given way, since its last system
+    /// call.
+    Set<Long> countingLoop = Set.of();
+
+    final ProcessorTime cpu = new ProcessorTime();
 
     /// Whether a step of it is posted or running.
     boolean isScheduled;
@@ -30,6 +36,11 @@ final class GuestThread {
         this.id = id;
         this.process = process;
         this.tracee = tracee;
+    }
+
+    void charge(long nanos) {
+        cpu.add(nanos);
+        process.cpu.add(nanos);
     }
 
     /// The signals that it blocks now.

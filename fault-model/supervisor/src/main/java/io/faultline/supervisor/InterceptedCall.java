@@ -1,11 +1,12 @@
 package io.faultline.supervisor;
 
-import io.faultline.jdk.Errno;
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
 import io.faultline.supervisor.GuestClock.Deadline;
 import io.faultline.supervisor.amd64.Registers;
 import io.faultline.supervisor.amd64.SystemCall;
 import io.faultline.supervisor.file.OpenFileDescription;
-import io.faultline.supervisor.ptrace.ErrnoException;
+import io.faultline.supervisor.file.Pipe;
 import io.faultline.supervisor.ptrace.GuestMemory;
 
 import java.util.ArrayList;
@@ -68,6 +69,18 @@ final class InterceptedCall {
     /// What a trace shows besides the arguments; null if there is no trace.
     List<String> details;
 
+    /// The FIFO that a blocked `open` has opened; else null.
+    Pipe.End opening;
+
+    /// The lock that it waits for; else null.
+    LockCalls.Request awaitedLock;
+
+    /// The descriptions that it keeps open until it returns, whatever happens to their descriptors.
+    private final List<OpenFileDescription> held = new ArrayList<>(1);
+
+    /// The description that each argument has referred to at its first use.
+    private final OpenFileDescription[] descriptions = new OpenFileDescription[6];
+
     private final Registers registers;
     private final GuestClock clock;
 
@@ -105,7 +118,22 @@ final class InterceptedCall {
     }
 
     OpenFileDescription description(int index) {
-        return process.descriptors.get(intArg(index));
+        if (descriptions[index] == null) {
+            descriptions[index] = process.descriptors.get(intArg(index));
+            hold(descriptions[index]);
+        }
+        return descriptions[index];
+    }
+
+    void hold(OpenFileDescription description) {
+        description.retain();
+        held.add(description);
+    }
+
+    /// The call has returned, or its thread has ended.
+    void release() {
+        held.forEach(OpenFileDescription::release);
+        held.clear();
     }
 
     /// The description in an argument, which must be of a type.
@@ -155,6 +183,10 @@ final class InterceptedCall {
     /// Whether the handler has been called before.
     boolean isRetry() {
         return deadline != null;
+    }
+
+    boolean hasExpired() {
+        return isRetry() && clock.remaining(deadline) == 0;
     }
 
     /// Sets the timeout, unless an earlier attempt has.

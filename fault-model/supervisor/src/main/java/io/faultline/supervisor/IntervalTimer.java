@@ -2,62 +2,109 @@ package io.faultline.supervisor;
 
 import io.faultline.supervisor.GuestClock.Deadline;
 
+import java.util.Optional;
 import java.util.function.LongConsumer;
 
-/// A one-shot or periodic timer in virtual time, which backs a native guest's `alarm`, `setitimer`,
-/// `timerfd` and POSIX timers.
+/// A one-shot or periodic timer in virtual time or processor time, which backs a native guest's
+/// `alarm`, `setitimer`, `timerfd` and POSIX timers.
 final class IntervalTimer {
     private final Kernel kernel;
+    private final Optional<ProcessorTime> processor;
     private final LongConsumer expired;
     private Deadline next = Deadline.NEVER;
     private long interval;
     private Runnable cancel = () -> {};
+    private Runnable onClockSet = () -> {};
 
+    /// @param processor the time that it counts; empty for the host's clocks
     /// @param expired receives how many periods have ended
-    IntervalTimer(Kernel kernel, LongConsumer expired) {
+    IntervalTimer(Kernel kernel, Optional<ProcessorTime> processor, LongConsumer expired) {
         this.kernel = kernel;
+        this.processor = processor;
         this.expired = expired;
     }
 
     /// @param delay until it first expires; 0 to stop it
     /// @param period 0 if it expires only once
     void set(long delay, long period) {
+        setAt(
+                delay == 0 || delay == InterceptedCall.FOREVER
+                        ? Deadline.NEVER
+                        : new Deadline(false, now(false) + delay),
+                period);
+    }
+
+    /// A deadline on the real-time clock moves when that clock is set (`timer_settime(2)`).
+    void setAt(Deadline first, long period) {
         cancel();
         interval = period;
-        if (delay != 0 && delay != InterceptedCall.FOREVER) {
-            arm(kernel.clock().in(delay));
+        if (!first.isNever()) {
+            arm(first);
         }
+    }
+
+    /// Runs an action if the real-time clock is set while the timer waits for a time on it.
+    void onClockSet(Runnable action) {
+        onClockSet = action;
+    }
+
+    private long now(boolean isRealtime) {
+        return processor
+                .map(ProcessorTime::nanos)
+                .orElse(isRealtime ? kernel.clock().realtime() : kernel.clock().monotonic());
     }
 
     private void arm(Deadline deadline) {
         next = deadline;
+        var scheduler = kernel.scheduler();
         cancel =
-                kernel.scheduler()
-                        .after(kernel.clock().remaining(deadline), () -> expire(deadline));
+                processor.isPresent()
+                        ? processor
+                                .get()
+                                .at(
+                                        deadline.nanos(),
+                                        () -> scheduler.after(0, () -> expire(deadline)))
+                        : scheduler.after(
+                                kernel.clock().remaining(deadline), () -> expire(deadline));
+        if (deadline.isRealtime()) {
+            kernel.clock().realtimeTimers().add(this);
+        }
+    }
+
+    void clockWasSet() {
+        setAt(next, interval);
+        onClockSet.run();
     }
 
     /// A paused host can miss several periods.
     private void expire(Deadline deadline) {
-        if (deadline == next) {
-            next = Deadline.NEVER;
-            long periods = 1;
-            if (interval != 0 && interval != InterceptedCall.FOREVER) {
-                periods += Math.max(0, kernel.clock().monotonic() - deadline.nanos()) / interval;
-                arm(new Deadline(false, deadline.nanos() + periods * interval));
-            }
-            expired.accept(periods);
+        if (deadline != next) {
+            return;
         }
+        long late = now(deadline.isRealtime()) - deadline.nanos();
+        if (late < 0 && deadline.isRealtime()) {
+            arm(deadline);
+            return;
+        }
+        cancel();
+        long periods = 1;
+        if (interval != 0 && interval != InterceptedCall.FOREVER) {
+            periods += Math.max(0, late) / interval;
+            arm(new Deadline(deadline.isRealtime(), deadline.nanos() + periods * interval));
+        }
+        expired.accept(periods);
     }
 
     void cancel() {
         cancel.run();
         cancel = () -> {};
         next = Deadline.NEVER;
+        kernel.clock().realtimeTimers().remove(this);
     }
 
     /// 0 if it is stopped.
     long remaining() {
-        return next.isNever() ? 0 : Math.max(1, kernel.clock().remaining(next));
+        return next.isNever() ? 0 : Math.max(1, next.nanos() - now(next.isRealtime()));
     }
 
     long interval() {

@@ -1,10 +1,14 @@
 package io.faultline.supervisor;
 
+import io.faultline.linux.ErrnoException;
+import io.faultline.linux.Invariants;
+import io.faultline.linux.abi.Feature;
+import io.faultline.linux.abi.FeatureTable;
+import io.faultline.linux.abi.Flag;
 import io.faultline.supervisor.amd64.Abi;
 import io.faultline.supervisor.file.GuestFileSystem;
 import io.faultline.supervisor.file.HostFiles;
 import io.faultline.supervisor.file.MountTable;
-import io.faultline.supervisor.ptrace.ErrnoException;
 import io.faultline.supervisor.ptrace.GuestLauncher;
 import io.faultline.supervisor.ptrace.RealSystem;
 import io.faultline.supervisor.ptrace.SharedPages;
@@ -32,6 +36,7 @@ final class Kernel {
     private final SystemFiles systemFiles;
     private final DiskMappings mappings;
     private final UnixSocketNamespace unixNames = new UnixSocketNamespace(this);
+    private final FaultHandlers faults = new FaultHandlers(this);
     private final CallTable calls;
     private final Set<String> refusals = new HashSet<>();
 
@@ -56,15 +61,32 @@ final class Kernel {
         calls = new CallTable(this);
     }
 
-    /// Reports a limit of the supervisor, once.
+    /// Fails a call because of a feature that does not work, and reports it if its level says so.
     ///
-    /// @param what as the object of "needs"
-    /// @return the exception with which to fail the call
-    ErrnoException unsupported(String what, int errno) {
-        if (refusals.add(what)) {
-            host.unsupported("needs " + what + ", which Faultline does not simulate");
+    /// @return the exception to throw
+    ErrnoException refuse(Feature feature) {
+        Invariants.check(
+                feature.support().fails(), "only a feature that is listed as failing is refused");
+        if (feature.support().isReported() && refusals.add(feature.name())) {
+            host.refused(feature);
         }
-        return new ErrnoException(errno);
+        return new ErrnoException(feature.support().errno());
+    }
+
+    /// The feature with a number, even if it fails. An unlisted number is refused.
+    <F extends Feature.Numbered> F lookUp(FeatureTable<F> table, int number) {
+        return table.find(number).orElseThrow(() -> refuse(table.unlisted(number)));
+    }
+
+    /// Refuses a call if one of its flags does not work.
+    ///
+    /// @return the flags
+    int require(Flag.Group group, int flags) {
+        var failing = group.failing(flags);
+        if (failing.isPresent()) {
+            throw refuse(failing.get());
+        }
+        return flags;
     }
 
     byte[] randomBytes(int count) {
@@ -79,9 +101,7 @@ final class Kernel {
     void close(boolean isSimulated) {
         scheduler.stop();
         processes.killAll(isSimulated);
-        if (isSimulated) {
-            mappings.unmapAll();
-        }
+
         files.closeAll();
         shared.close();
         real.close();
@@ -113,6 +133,10 @@ final class Kernel {
 
     SignalDelivery signals() {
         return signals;
+    }
+
+    FaultHandlers faults() {
+        return faults;
     }
 
     Futexes futexes() {

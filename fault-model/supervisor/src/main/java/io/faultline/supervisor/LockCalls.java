@@ -1,59 +1,74 @@
 package io.faultline.supervisor;
 
-import io.faultline.jdk.Errno;
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
+import io.faultline.linux.abi.FcntlCommand;
 import io.faultline.supervisor.amd64.Abi;
 import io.faultline.supervisor.file.FileNode;
 import io.faultline.supervisor.file.OpenFile;
 
 import java.nio.ByteBuffer;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /// The simulated kernel's handlers for advisory file locks: `flock(2)`, and the record locks of
 /// `fcntl(2)`.
 record LockCalls(Kernel kernel) {
-    private static final int F_GETLK = 5;
-    private static final int F_SETLKW = 7;
-    private static final int F_OFD_GETLK = 36;
-    private static final int F_OFD_SETLKW = 38;
     private static final short F_RDLCK = 0;
     private static final short F_WRLCK = 1;
     private static final short F_UNLCK = 2;
     private static final int FLOCK_SIZE = 32;
 
+    private static final int SEEK_END = 2;
+    private static final int LOCK_SH = 1;
     private static final int LOCK_EX = 2;
     private static final int LOCK_NB = 4;
     private static final int LOCK_UN = 8;
 
-    static boolean isLocking(InterceptedCall call) {
-        int command = call.intArg(1);
-        return command >= F_GETLK && command <= F_SETLKW
-                || command >= F_OFD_GETLK && command <= F_OFD_SETLKW;
-    }
+    /// A lock that a call wants.
+    record Request(FileNode file, FileNode.Lock lock) {}
 
+    /// A conversion first gives up the old lock, so two upgrades do not deadlock (`flock(2)`).
     long flock(InterceptedCall call) {
-        var file = call.description(0, OpenFile.class, Errno.EINVAL);
-        var lock = new FileNode.Lock(file, true, call.hasFlag(1, LOCK_EX), 0, Long.MAX_VALUE);
-        return set(call, file.node(), lock, call.hasFlag(1, LOCK_UN), !call.hasFlag(1, LOCK_NB));
+        int operation = call.intArg(1) & ~LOCK_NB;
+        ErrnoException.failIf(
+                operation != LOCK_SH && operation != LOCK_EX && operation != LOCK_UN, Errno.EINVAL);
+        if (!(call.description(0) instanceof OpenFile file)) {
+            return 0;
+        }
+        var lock = new FileNode.Lock(file, true, operation == LOCK_EX, 0, Long.MAX_VALUE);
+        if (operation == LOCK_UN || !file.node().holds(lock)) {
+            unlock(file.node(), lock);
+        }
+        return operation == LOCK_UN
+                ? 0
+                : lock(call, new Request(file.node(), lock), !call.hasFlag(1, LOCK_NB));
     }
 
-    long fcntl(InterceptedCall call) {
-        var file = call.description(0, OpenFile.class, Errno.EINVAL);
-        int command = call.intArg(1);
+    long fcntl(InterceptedCall call, FcntlCommand command) {
         var request = call.memory.struct(call.arg(2), FLOCK_SIZE);
         short type = request.getShort(0);
-        long start =
-                request.getLong(8)
-                        + List.of(0L, file.position(), file.size())
-                                .get(Math.clamp(request.getShort(2), 0, 2));
-        long length = request.getLong(16);
+        boolean isQuery = command == FcntlCommand.F_GETLK || command == FcntlCommand.F_OFD_GETLK;
+        ErrnoException.failIf(type < F_RDLCK || type > F_UNLCK, Errno.EINVAL);
+        var description = call.description(0);
+        ErrnoException.failIf(
+                !isQuery
+                        && (type == F_WRLCK && !description.isWritable()
+                                || type == F_RDLCK && !description.isReadable()),
+                Errno.EBADF);
+        if (!(description instanceof OpenFile file)) {
+            call.memory.write(isQuery ? call.arg(2) : 0, request.putShort(0, F_UNLCK));
+            return 0;
+        }
         var lock =
-                new FileNode.Lock(
-                        command >= F_OFD_GETLK ? file : call.process,
-                        false,
-                        type == F_WRLCK,
-                        Math.min(start, start + length),
-                        length == 0 ? Long.MAX_VALUE : Math.max(start, start + length));
-        if (command == F_GETLK || command == F_OFD_GETLK) {
+                decode(
+                        request,
+                        file,
+                        command.number() >= FcntlCommand.F_OFD_GETLK.number()
+                                ? file
+                                : call.process);
+        if (isQuery) {
             call.memory.write(
                     call.arg(2),
                     file.node()
@@ -62,13 +77,36 @@ record LockCalls(Kernel kernel) {
                             .orElse(request.putShort(0, F_UNLCK)));
             return 0;
         }
-        call.process.locked.add(file.node());
-        return set(
+        if (type == F_UNLCK) {
+            unlock(file.node(), lock);
+            return 0;
+        }
+        // A lock must not outlive a descriptor that another thread has closed meanwhile.
+        ErrnoException.failIf(
+                lock.owner() instanceof GuestProcess
+                        && !file.equals(call.process.descriptors.find(call.intArg(0))),
+                Errno.EBADF);
+        return lock(
                 call,
-                file.node(),
-                lock,
-                type == F_UNLCK,
-                command == F_SETLKW || command == F_OFD_SETLKW);
+                new Request(file.node(), lock),
+                command == FcntlCommand.F_SETLKW || command == FcntlCommand.F_OFD_SETLKW);
+    }
+
+    private static FileNode.Lock decode(ByteBuffer request, OpenFile file, Object owner) {
+        short whence = request.getShort(2);
+        ErrnoException.failIf(whence < 0 || whence > SEEK_END, Errno.EINVAL);
+        long start = request.getLong(8) + List.of(0L, file.position(), file.size()).get(whence);
+        long length = request.getLong(16);
+        long first = length < 0 ? start + length : start;
+        ErrnoException.failIf(first < 0, Errno.EINVAL);
+        return new FileNode.Lock(
+                owner,
+                false,
+                request.getShort(0) == F_WRLCK,
+                first,
+                length == 0 || length > Long.MAX_VALUE - start
+                        ? Long.MAX_VALUE
+                        : Math.max(start, start + length));
     }
 
     private static ByteBuffer encode(FileNode.Lock lock) {
@@ -79,23 +117,39 @@ record LockCalls(Kernel kernel) {
                 .putInt(24, lock.owner() instanceof GuestProcess holder ? holder.id : -1);
     }
 
-    private long set(
-            InterceptedCall call,
-            FileNode node,
-            FileNode.Lock lock,
-            boolean unlocks,
-            boolean waits) {
-        if (unlocks) {
-            node.unlock(lock);
-        } else if (node.conflict(lock).isEmpty()) {
-            node.lock(lock);
-        } else {
-            return waits
-                    ? call.await(
-                            () -> node.conflict(lock).isEmpty(), InterceptedCall.OnSignal.RESTART)
-                    : -Errno.EAGAIN;
-        }
+    private void unlock(FileNode file, FileNode.Lock range) {
+        file.unlock(range);
         kernel.scheduler().recheck();
-        return 0;
+    }
+
+    private long lock(InterceptedCall call, Request request, boolean waits) {
+        call.awaitedLock = null;
+        if (request.file.conflict(request.lock).isEmpty()) {
+            request.file.lock(request.lock);
+            kernel.scheduler().recheck();
+            return 0;
+        }
+        ErrnoException.failIf(!waits, Errno.EAGAIN);
+        ErrnoException.failIf(waitsFor(request, call.process, new HashSet<>()), Errno.EDEADLK);
+        call.awaitedLock = request;
+        return call.await(
+                () -> request.file.conflict(request.lock).isEmpty(),
+                InterceptedCall.OnSignal.RESTART);
+    }
+
+    /// Whether a chain of blocked POSIX locks leads from a request to a process.
+    private static boolean waitsFor(Request request, GuestProcess process, Set<GuestProcess> seen) {
+        if (!(request.lock.owner() instanceof GuestProcess)
+                || !(request.file.conflict(request.lock).map(FileNode.Lock::owner).orElse(null)
+                        instanceof GuestProcess holder)) {
+            return false;
+        }
+        return holder == process
+                || seen.add(holder)
+                        && holder.threads.stream()
+                                .anyMatch(it ->
+                                        it.call != null
+                                                && it.call.awaitedLock != null
+                                                && waitsFor(it.call.awaitedLock, process, seen));
     }
 }

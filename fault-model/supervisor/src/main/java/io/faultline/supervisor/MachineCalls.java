@@ -1,37 +1,33 @@
 package io.faultline.supervisor;
 
-import io.faultline.jdk.Errno;
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
 import io.faultline.supervisor.amd64.Abi;
-import io.faultline.supervisor.file.DescriptorTable;
-import io.faultline.supervisor.ptrace.ErrnoException;
 import io.faultline.supervisor.ptrace.GuestLauncher;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 
 /// The simulated kernel's handlers for the system calls that describe the machine and the user,
-/// such as `uname`, `sysinfo`, `getrlimit` and `getrandom`. For determinism, no result depends on
-/// the real machine.
+/// such as `uname`, `sysinfo` and `getrandom`. For determinism, no result depends on the real
+/// machine.
 record MachineCalls(Kernel kernel) {
     static final int PROCESSORS = 2;
     static final long MEMORY = 4L << 30;
     static final String RELEASE = "6.1.0";
 
-    /// What the raw `getpriority` returns for a nice value of 0.
-    static final int DEFAULT_PRIORITY = 20;
-
     private static final int CAPABILITY_VERSION_1 = 0x1998_0330;
+    private static final int CAPABILITY_VERSION_3 = 0x2008_0522;
     private static final int LONGEST_RANDOM = 1 << 20;
     private static final int UTSNAME_FIELD = 65;
     private static final int SYSINFO_SIZE = 112;
     private static final int STATFS_SIZE = 120;
     private static final long XFS_SUPER_MAGIC = 0x5846_5342;
+    private static final long TMPFS_MAGIC = 0x0102_1994;
+    private static final int GRND_FLAGS = 7;
     private static final long DISK_BLOCKS = 1 << 24;
     private static final int NAME_MAX = 255;
-    private static final int RLIMIT_STACK = 3;
-    private static final int RLIMIT_CORE = 4;
-    private static final int RLIMIT_NOFILE = 7;
-    private static final long UNLIMITED = -1;
 
     long getresuid(InterceptedCall call) {
         for (int i = 0; i < 3; i++) {
@@ -50,18 +46,25 @@ record MachineCalls(Kernel kernel) {
 
     /// An ordinary user has no capabilities.
     long capget(InterceptedCall call) {
-        call.memory.write(
-                call.arg(1),
-                new byte[call.memory.readInt(call.arg(0)) == CAPABILITY_VERSION_1 ? 12 : 24]);
+        if (call.memory.readInt(call.arg(0)) == 0) { // The caller asks for the version.
+            call.memory.writeInt(call.arg(0), CAPABILITY_VERSION_3);
+        }
+        call.memory.write(call.arg(1), new byte[capabilitiesSize(call)]);
         return 0;
     }
 
-    long schedGetparam(InterceptedCall call) {
-        call.memory.writeInt(call.arg(1), 0);
-        return 0;
+    /// Succeeds only for the empty sets.
+    long capset(InterceptedCall call) {
+        var sets = call.memory.read(call.arg(1), capabilitiesSize(call));
+        return Arrays.equals(sets, new byte[sets.length]) ? 0 : -Errno.EPERM;
+    }
+
+    private static int capabilitiesSize(InterceptedCall call) {
+        return call.memory.readInt(call.arg(0)) == CAPABILITY_VERSION_1 ? 12 : 24;
     }
 
     long getrandom(InterceptedCall call) {
+        ErrnoException.failIf((call.intArg(2) & ~GRND_FLAGS) != 0, Errno.EINVAL);
         var bytes = kernel.randomBytes((int) Math.min(call.arg(1), LONGEST_RANDOM));
         call.memory.write(call.arg(0), bytes);
         return bytes.length;
@@ -85,37 +88,20 @@ record MachineCalls(Kernel kernel) {
         return 0;
     }
 
-    long statfs(InterceptedCall call) {
-        long free = kernel.host().disk().hasRoom() ? DISK_BLOCKS / 2 : 0;
-        var info = Abi.struct(STATFS_SIZE).putLong(XFS_SUPER_MAGIC).putLong(Abi.PAGE);
+    long statfs(InterceptedCall call, boolean isInMemory) {
+        long free = isInMemory || kernel.host().disk().hasRoom() ? DISK_BLOCKS / 2 : 0;
+        var info =
+                Abi.struct(STATFS_SIZE)
+                        .putLong(isInMemory ? TMPFS_MAGIC : XFS_SUPER_MAGIC)
+                        .putLong(Abi.PAGE);
         info.putLong(DISK_BLOCKS).putLong(free).putLong(free).putLong(DISK_BLOCKS).putLong(free);
         call.memory.write(call.arg(1), info.putLong(0).putLong(NAME_MAX).putLong(Abi.PAGE));
         return 0;
     }
 
-    long schedGetaffinity(InterceptedCall call) {
-        call.memory.writeLongs(call.arg(2), (1 << PROCESSORS) - 1);
-        return Long.BYTES;
-    }
-
     long getcpu(InterceptedCall call) {
         call.memory.writeInt(call.arg(0), 0);
         call.memory.writeInt(call.arg(1), 0);
-        return 0;
-    }
-
-    /// Limits are fixed. A call that sets one succeeds without effect.
-    ///
-    /// @param resource the index of that argument, like `result`
-    long getLimit(InterceptedCall call, int resource, int result) {
-        long limit =
-                switch (call.intArg(resource)) {
-                    case RLIMIT_STACK -> GuestLauncher.STACK;
-                    case RLIMIT_CORE -> 0;
-                    case RLIMIT_NOFILE -> DescriptorTable.LIMIT;
-                    default -> UNLIMITED;
-                };
-        call.memory.writeLongs(call.arg(result), limit, limit);
         return 0;
     }
 }

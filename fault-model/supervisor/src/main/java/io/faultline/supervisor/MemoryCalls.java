@@ -1,62 +1,56 @@
 package io.faultline.supervisor;
 
-import io.faultline.jdk.Errno;
-import io.faultline.supervisor.GuestClock.Deadline;
-import io.faultline.supervisor.amd64.Instructions;
+import io.faultline.linux.Disk;
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
+import io.faultline.linux.OpenFlags;
+import io.faultline.linux.abi.Flag;
+import io.faultline.supervisor.amd64.Abi;
 import io.faultline.supervisor.amd64.SystemCall;
-import io.faultline.supervisor.file.DynamicSymbols;
-import io.faultline.supervisor.file.MountTable;
+import io.faultline.supervisor.file.Device;
+import io.faultline.supervisor.file.MountTable.Mount;
 import io.faultline.supervisor.file.OpenFile;
-import io.faultline.supervisor.file.OpenFlags;
-import io.faultline.supervisor.ptrace.ErrnoException;
 import io.faultline.supervisor.ptrace.GuestLauncher;
 import io.faultline.supervisor.ptrace.RealSystem;
 
-/// The simulated kernel's handlers for `mmap`, `msync`, `memfd_create` and `futex`. Private
-/// anonymous mappings are not intercepted and never reach this class.
-record MemoryCalls(Kernel kernel) {
-    static final int PROT_READ_WRITE = 3;
-    static final int MAP_SHARED = 0x01;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.Optional;
+import java.util.function.IntConsumer;
 
+/// The simulated kernel's handlers for memory mappings: `mmap`, `mremap`, `mprotect`, `munmap` and
+/// `msync`. Private anonymous memory is left to the real kernel.
+record MemoryCalls(Kernel kernel, LibraryPatches patches) {
+    static final int PROT_READ_WRITE = 3;
     private static final int PROT_WRITE = 2;
-    private static final int PROT_EXEC = 4;
-    private static final int MAP_ANONYMOUS = 0x20;
-    private static final int MAP_HUGETLB = 0x4_0000;
-    private static final int MAP_SYNC = 0x8_0000;
+    private static final int MS_ASYNC = 1;
     private static final int MS_SYNC = 4;
-    private static final int MFD_CLOEXEC = 1;
+    private static final int MREMAP_DONTUNMAP = 4;
 
     /// How many real descriptors a guest keeps for mapped files.
     private static final int KEPT_DESCRIPTORS = 64;
-
-    private static final int FUTEX_WAIT = 0;
-    private static final int FUTEX_WAKE = 1;
-    private static final int FUTEX_REQUEUE = 3;
-    private static final int FUTEX_CMP_REQUEUE = 4;
-    private static final int FUTEX_WAIT_BITSET = 9;
-    private static final int FUTEX_WAKE_BITSET = 10;
-    private static final int FUTEX_OPERATION = 0x7F;
-    private static final int FUTEX_CLOCK_REALTIME = 0x100;
-
-    /// `std::random_device::_M_getval()`. It executes `rdseed`, which cannot be trapped.
-    private static final String RANDOM_DEVICE = "_ZNSt13random_device9_M_getvalEv";
 
     /// The arguments of `mmap(2)`, without the descriptor.
     record Mapping(long address, long length, long protection, long flags, long offset) {}
 
     long mmap(InterceptedCall call) {
-        ErrnoException.failIf(call.hasFlag(3, MAP_HUGETLB), Errno.ENOMEM);
-        if (call.hasFlag(3, MAP_ANONYMOUS)) {
-            long address = ErrnoException.check(call.executeUnchanged());
-            call.process.memory.add(
-                    new AddressSpace.Region(address, call.arg(1), new Object(), 0, -1));
-            return address;
+        int flags = kernel.require(Flag.Group.MAP, call.intArg(3));
+        var mapping = new Mapping(call.arg(0), call.arg(1), call.arg(2), flags, call.arg(5));
+        if (!Flag.MAP_ANONYMOUS.isIn(flags) && !Device.isZero(call.description(4))) {
+            return map(call, call.description(4, OpenFile.class, Errno.ENODEV), mapping);
         }
-        ErrnoException.failIf(call.hasFlag(3, MAP_SYNC), Errno.EOPNOTSUPP);
-        return map(
-                call,
-                call.description(4, OpenFile.class, Errno.ENODEV),
-                new Mapping(call.arg(0), call.arg(1), call.arg(2), call.arg(3), call.arg(5)));
+        long address =
+                ErrnoException.check(
+                        call.thread.tracee.execute(
+                                SystemCall.MMAP,
+                                mapping.address,
+                                mapping.length,
+                                mapping.protection,
+                                flags | Flag.MAP_ANONYMOUS.bit(),
+                                -1,
+                                0));
+        register(call, address, mapping, new Object(), Optional.empty());
+        return address;
     }
 
     /// @return the address
@@ -71,21 +65,39 @@ record MemoryCalls(Kernel kernel) {
                                 mapping.flags,
                                 realDescriptor(call, file),
                                 mapping.offset));
-        if ((mapping.flags & MAP_SHARED) != 0) {
-            boolean writesDisk =
-                    file.mount() == MountTable.Mount.DISK && (mapping.protection & PROT_WRITE) != 0;
-            long key =
-                    writesDisk ? kernel.mappings().add(file, mapping.offset, mapping.length) : -1;
-            call.process.memory.add(
-                    new AddressSpace.Region(
-                            address, mapping.length, file.node(), mapping.offset, key));
-        } else if ((mapping.protection & PROT_EXEC) != 0 && file.name().contains("/libstdc++")) {
-            long at = DynamicSymbols.fileOffset(file, RANDOM_DEVICE).orElse(-1) - mapping.offset;
-            if (at >= 0 && at < mapping.length) {
-                call.thread.tracee.patch(address + at, Instructions.randomFunction());
-            }
+        if (!Flag.MAP_SHARED.isIn(mapping.flags) || file.mount() == Mount.INSTALLED) {
+            call.process.memory.remove(address, AddressSpace.end(address, mapping.length));
+            patches.apply(call.thread.tracee, file, mapping, address);
+            return address;
+        }
+        var onDisk =
+                Optional.of(file)
+                        .filter(it -> it.mount() == Mount.DISK && it.isWritable())
+                        .map(it -> kernel.mappings().create(it, mapping.offset, mapping.length));
+        register(call, address, mapping, file.node(), onDisk);
+        if ((mapping.protection & PROT_WRITE) != 0) {
+            onDisk.ifPresent(DiskMappings.Mapping::allowStores);
         }
         return address;
+    }
+
+    private static void register(
+            InterceptedCall call,
+            long address,
+            Mapping mapping,
+            Object object,
+            Optional<DiskMappings.Mapping> onDisk) {
+        var process = call.process;
+        long end = AddressSpace.end(address, mapping.length);
+        if (!Flag.MAP_SHARED.isIn(mapping.flags)) {
+            process.memory.remove(address, end);
+            return;
+        }
+        process.memory.add(new AddressSpace.Region(address, end, object, mapping.offset, onDisk));
+        if (!process.interceptsMappings) {
+            process.interceptsMappings = true;
+            call.thread.tracee.interceptMappingChanges();
+        }
     }
 
     /// Makes the real process open a file that the supervisor holds open for it.
@@ -110,66 +122,115 @@ record MemoryCalls(Kernel kernel) {
         return mapped.get(file);
     }
 
+    long munmap(InterceptedCall call) {
+        ErrnoException.check(call.executeUnchanged());
+        call.process.memory.remove(call.arg(0), end(call));
+        return 0;
+    }
+
+    /// The end of the range in the first two arguments.
+    private static long end(InterceptedCall call) {
+        return AddressSpace.end(call.arg(0), call.arg(1));
+    }
+
+    long mprotect(InterceptedCall call) {
+        long result = call.executeUnchanged();
+        if (call.hasFlag(2, PROT_WRITE)) { // Even a call that fails may have changed a part.
+            call.process
+                    .memory
+                    .overlapping(call.arg(0), end(call))
+                    .forEach(
+                            region -> region.onDisk().ifPresent(DiskMappings.Mapping::allowStores));
+        }
+        return result;
+    }
+
+    long mremap(InterceptedCall call) {
+        var memory = call.process.memory;
+        long address = ErrnoException.check(call.executeUnchanged());
+        long end = AddressSpace.end(address, call.arg(2));
+        var moved =
+                memory.at(call.arg(0))
+                        .map(old -> {
+                            long offset = old.offset() + call.arg(0) - old.start();
+                            var onDisk =
+                                    old.onDisk()
+                                            .map(it ->
+                                                    kernel.mappings()
+                                                            .create(
+                                                                    it.file(),
+                                                                    offset,
+                                                                    end - address));
+                            if (old.onDisk()
+                                    .filter(DiskMappings.Mapping::allowsStores)
+                                    .isPresent()) {
+                                onDisk.orElseThrow().allowStores();
+                            }
+                            old.onDisk().ifPresent(it -> call.hold(it.file()));
+                            return new AddressSpace.Region(
+                                    address, end, old.object(), offset, onDisk);
+                        });
+        if (!call.hasFlag(3, MREMAP_DONTUNMAP)) {
+            memory.remove(call.arg(0), end(call));
+        }
+        moved.ifPresentOrElse(memory::add, () -> memory.remove(address, end));
+        return address;
+    }
+
+    /// Syncs the files' pages, whoever has changed them, so a read-only mapping will do.
     long msync(InterceptedCall call) {
-        var region = call.process.memory.at(call.arg(0)).filter(it -> it.diskKey() >= 0);
-        if (region.isEmpty() || !call.hasFlag(2, MS_SYNC)) {
+        ErrnoException.failIf(call.hasFlag(2, MS_SYNC) && call.hasFlag(2, MS_ASYNC), Errno.EINVAL);
+        requireMapped(call, call.arg(2) & ~MS_SYNC);
+        var regions =
+                call.process.memory.overlapping(call.arg(0), end(call)).stream()
+                        .filter(it -> it.onDisk().isPresent())
+                        .map(it -> it.within(call.arg(0), end(call)))
+                        .toList();
+        if (regions.isEmpty() || !call.hasFlag(2, MS_SYNC)) {
             return 0;
         }
-        long key = region.get().diskKey() + call.arg(0) - region.get().start();
+        regions.forEach(it -> call.hold(it.onDisk().orElseThrow().file()));
         return kernel.scheduler()
                 .awaitDisk(
                         call,
-                        done -> kernel.host().disk().force(key, call.arg(1), done),
+                        done -> sync(regions.iterator(), done),
                         result -> kernel.scheduler().complete(call, result));
     }
 
+    private static void sync(Iterator<AddressSpace.Region> regions, IntConsumer done) {
+        var region = regions.next();
+        var file = region.onDisk().orElseThrow().file();
+        file.sync(
+                Disk.SyncMode.DATA,
+                region.offset(),
+                region.length(),
+                result -> {
+                    if (result == 0 && regions.hasNext() && file.isOpen()) {
+                        sync(regions, done);
+                    } else {
+                        done.accept(result);
+                    }
+                });
+    }
+
+    /// Without `MS_SYNC`, the real `msync` only validates its arguments.
+    private static void requireMapped(InterceptedCall call, long flags) {
+        ErrnoException.check(
+                call.thread.tracee.execute(SystemCall.MSYNC, call.arg(0), call.arg(1), flags));
+    }
+
+    /// The real answer depends on the machine's page cache, so every page counts as resident.
+    long mincore(InterceptedCall call) {
+        requireMapped(call, 0);
+        var resident = new byte[Math.toIntExact(Math.ceilDiv(call.arg(1), Abi.PAGE))];
+        Arrays.fill(resident, (byte) 1);
+        call.memory.write(call.arg(2), resident);
+        return 0;
+    }
+
     long memfdCreate(InterceptedCall call) {
+        int flags = kernel.require(Flag.Group.MEMORY_FILE, call.intArg(1));
         return call.process.descriptors.add(
-                kernel.files().anonymous(), 0, call.hasFlag(1, MFD_CLOEXEC));
-    }
-
-    /// Requeueing wakes the threads instead, which futex users must tolerate.
-    long futex(InterceptedCall call) {
-        var word = call.process.memory.word(call.arg(0));
-        var futexes = kernel.futexes();
-        int operation = call.intArg(1) & FUTEX_OPERATION;
-        return switch (operation) {
-            case FUTEX_WAIT, FUTEX_WAIT_BITSET -> awaitFutex(call, word, operation == FUTEX_WAIT);
-            case FUTEX_WAKE -> futexes.wake(word, call.intArg(2), Futexes.ANY);
-            case FUTEX_WAKE_BITSET -> futexes.wake(word, call.intArg(2), call.intArg(5));
-            case FUTEX_REQUEUE, FUTEX_CMP_REQUEUE -> {
-                ErrnoException.failIf(
-                        operation == FUTEX_CMP_REQUEUE
-                                && call.memory.readInt(call.arg(0)) != call.intArg(5),
-                        Errno.EAGAIN);
-                yield futexes.wake(word, (long) call.intArg(2) + call.intArg(3), Futexes.ANY);
-            }
-            default -> throw kernel.unsupported("the futex operation " + operation, Errno.ENOSYS);
-        };
-    }
-
-    private long awaitFutex(InterceptedCall call, AddressSpace.Word word, boolean isRelative) {
-        if (!call.isRetry()) {
-            ErrnoException.failIf(call.memory.readInt(call.arg(0)) != call.intArg(2), Errno.EAGAIN);
-            long time = call.timespec(call.arg(3));
-            if (isRelative || time == InterceptedCall.FOREVER) {
-                call.timeout(time);
-            } else {
-                call.until(new Deadline(call.hasFlag(1, FUTEX_CLOCK_REALTIME), time));
-            }
-            kernel.futexes().enqueue(call, word, isRelative ? Futexes.ANY : call.intArg(5));
-            call.whenInterrupted = () -> kernel.futexes().cancel(call);
-        }
-        long result =
-                call.await(
-                        null,
-                        call.arg(3) == 0
-                                ? InterceptedCall.OnSignal.RESTART
-                                : InterceptedCall.OnSignal.FAIL,
-                        -Errno.ETIMEDOUT);
-        if (result != InterceptedCall.BLOCKED) {
-            kernel.futexes().cancel(call);
-        }
-        return result;
+                kernel.files().anonymous(), 0, Flag.MFD_CLOEXEC.isIn(flags));
     }
 }

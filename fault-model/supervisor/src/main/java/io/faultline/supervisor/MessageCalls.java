@@ -1,16 +1,24 @@
 package io.faultline.supervisor;
 
-import io.faultline.jdk.Errno;
-import io.faultline.jdk.UdpCalls;
+import io.faultline.linux.Address;
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
+import io.faultline.linux.UdpCalls;
+import io.faultline.linux.abi.Facility;
+import io.faultline.linux.abi.Flag;
+import io.faultline.linux.abi.SocketOption;
 import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.file.GuestSocket;
 import io.faultline.supervisor.file.InetSocket;
 import io.faultline.supervisor.file.NetlinkSocket;
+import io.faultline.supervisor.file.NetworkInterface;
 import io.faultline.supervisor.file.OpenFileDescription;
+import io.faultline.supervisor.file.SocketType;
 import io.faultline.supervisor.file.UnixSocket;
-import io.faultline.supervisor.ptrace.ErrnoException;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,13 +39,15 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
     /// The size of `struct cmsghdr`.
     private static final int CONTROL_HEADER = 16;
 
-    private static final int SOL_SOCKET = 1;
     private static final int SCM_RIGHTS = 1;
+    private static final int IPV6_PKTINFO = 50;
+    private static final int LONGEST_CONTROL = 4096;
     private static final int MSG_CTRUNC = 0x8;
-    private static final int MSG_CMSG_CLOEXEC = 0x4000_0000;
 
     long recvfrom(InterceptedCall call) {
-        long result = transfers.read(call, GuestBuffers.single(call), call.intArg(3));
+        long result =
+                transfers.read(
+                        call, GuestBuffers.single(call), receivingFlags(call, call.intArg(3)));
         storeSender(call, result, call.arg(4), call.arg(5));
         return result;
     }
@@ -55,42 +65,112 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
         long address = call.arg(1);
         var header = call.memory.struct(address, HEADER_SIZE);
         var socket = NetworkCalls.anySocket(call);
-        long result = transfers.receive(call, buffers(call, header), flags);
+        var buffers = buffers(call, header);
+        long result = transfers.receive(call, buffers, receivingFlags(call, flags));
         if (result >= 0) {
-            call.memory.write(address + CONTROL_LENGTH, new byte[Long.BYTES + Integer.BYTES]);
-            if (socket instanceof UnixSocket unix) {
-                storeRights(call, header, unix.takeRights(), (flags & MSG_CMSG_CLOEXEC) != 0);
-            }
+            var control =
+                    Abi.struct(Math.clamp(header.getLong(CONTROL_LENGTH), 0, LONGEST_CONTROL));
+            boolean isWhole =
+                    switch (socket) {
+                        case UnixSocket unix ->
+                                putRights(
+                                        call,
+                                        control,
+                                        unix.takeRights(),
+                                        Flag.MSG_CMSG_CLOEXEC.isIn(flags));
+                        case InetSocket inet -> putPacketInfo(control, inet);
+                        case NetlinkSocket _ -> true;
+                    };
+            call.memory.write(header.getLong(CONTROL), control.array(), 0, control.position());
+            call.memory.writeLongs(address + CONTROL_LENGTH, control.position());
+            call.memory.writeInt(
+                    address + FLAGS,
+                    (isWhole ? 0 : MSG_CTRUNC)
+                            | (socket.messageLength() > buffers.length() ? Flag.MSG_TRUNC.bit() : 0)
+                            | flags & Flag.MSG_CMSG_CLOEXEC.bit());
         }
         storeSender(call, result, header.getLong(0), address + NAME_LENGTH);
         return result;
     }
 
-    private static void storeRights(
+    private int receivingFlags(InterceptedCall call, int flags) {
+        NetworkCalls.anySocket(call);
+        if (Flag.MSG_OOB.isIn(flags)) {
+            throw kernel.refuse(Facility.URGENT_DATA);
+        }
+        ErrnoException.failIf(Flag.MSG_ERRQUEUE.isIn(flags), Errno.EAGAIN);
+        return kernel.require(Flag.Group.MESSAGE, flags);
+    }
+
+    /// Appends a control message.
+    ///
+    /// @return whether it fits
+    private static boolean put(
+            ByteBuffer control, SocketOption.Level level, int type, ByteBuffer data) {
+        int length = CONTROL_HEADER + data.capacity();
+        if (length > control.remaining()) {
+            return false;
+        }
+        int end = Math.min(control.position() + aligned(length), control.limit());
+        control.putLong(length).putInt(level.number).putInt(type).put(data.array()).position(end);
+        return true;
+    }
+
+    private static boolean putRights(
             InterceptedCall call,
-            ByteBuffer header,
+            ByteBuffer control,
             List<OpenFileDescription> rights,
             boolean closesOnExec) {
         int count =
                 Math.clamp(
-                        (header.getLong(CONTROL_LENGTH) - CONTROL_HEADER) / Integer.BYTES,
-                        0,
-                        rights.size());
-        if (count > 0) {
-            int length = CONTROL_HEADER + Integer.BYTES * count;
-            var control = Abi.struct(length).putLong(length).putInt(SOL_SOCKET).putInt(SCM_RIGHTS);
-            rights.subList(0, count)
-                    .forEach(it ->
-                            control.putInt(call.process.descriptors.add(it, 0, closesOnExec)));
-            call.memory.write(header.getLong(CONTROL), control);
-            call.memory.writeLongs(
-                    call.arg(1) + CONTROL_LENGTH,
-                    Math.min(aligned(length), header.getLong(CONTROL_LENGTH)));
+                        (control.remaining() - CONTROL_HEADER) / Integer.BYTES, 0, rights.size());
+        try {
+            if (count > 0) {
+                call.process.descriptors.requireFree(count);
+                var numbers = Abi.struct(Integer.BYTES * count);
+                rights.subList(0, count)
+                        .forEach(it ->
+                                numbers.putInt(call.process.descriptors.add(it, 0, closesOnExec)));
+                put(control, SocketOption.Level.SOCKET, SCM_RIGHTS, numbers);
+            }
+            return count == rights.size();
+        } catch (ErrnoException _) {
+            return false;
+        } finally {
+            rights.forEach(OpenFileDescription::release);
         }
-        if (count < rights.size()) {
-            call.memory.writeInt(call.arg(1) + FLAGS, MSG_CTRUNC);
+    }
+
+    private boolean putPacketInfo(ByteBuffer control, InetSocket socket) {
+        if (!(socket.calls() instanceof UdpCalls udp)) {
+            return true;
         }
-        rights.forEach(OpenFileDescription::release);
+        var receiver =
+                NetworkInterface.towards(udp.sender().host(), kernel.host().sockets().address());
+        int address =
+                Integer.reverseBytes(
+                        socket.local().host() == Address.ANY
+                                ? receiver.address()
+                                : socket.local().host());
+        return (socket.option(SocketOption.IPV6_RECVPKTINFO) == 0
+                        || put(
+                                control,
+                                SocketOption.Level.IPV6,
+                                IPV6_PKTINFO,
+                                Abi.struct(20)
+                                        .putLong(0)
+                                        .putInt(0xFFFF_0000)
+                                        .putInt(address)
+                                        .putInt(receiver.index())))
+                && (socket.option(SocketOption.IP_PKTINFO) == 0
+                        || put(
+                                control,
+                                SocketOption.Level.IP,
+                                SocketOption.IP_PKTINFO.option,
+                                Abi.struct(12)
+                                        .putInt(receiver.index())
+                                        .putInt(address)
+                                        .putInt(address)));
     }
 
     private static int aligned(int length) {
@@ -166,12 +246,17 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
             ErrnoException.failIf(
                     length < CONTROL_HEADER || at + length > header.getLong(CONTROL_LENGTH),
                     Errno.EINVAL);
-            if (control.getInt() != SOL_SOCKET || control.getInt() != SCM_RIGHTS) {
-                throw kernel.unsupported(
-                        "sendmsg with control data other than descriptors", Errno.EINVAL);
+            int kind = SocketOption.key(control.getInt(), control.getInt());
+            boolean isRights =
+                    kind == SocketOption.key(SocketOption.Level.SOCKET.number, SCM_RIGHTS);
+            // Packet information chooses the source address, of which each interface has only one.
+            if (!isRights
+                    && kind != SocketOption.IP_PKTINFO.number()
+                    && kind != SocketOption.key(SocketOption.Level.IPV6.number, IPV6_PKTINFO)) {
+                throw kernel.refuse(Facility.CONTROL_MESSAGES);
             }
             for (long number = CONTROL_HEADER;
-                    number + Integer.BYTES <= length;
+                    isRights && number + Integer.BYTES <= length;
                     number += Integer.BYTES) {
                 rights.add(
                         call.process.descriptors.get(
@@ -184,23 +269,61 @@ record MessageCalls(Kernel kernel, TransferCalls transfers) {
 
     private long send(
             InterceptedCall call, GuestBuffers buffers, int flags, long name, int nameLength) {
+        kernel.require(Flag.Group.MESSAGE, flags);
         return switch (NetworkCalls.anySocket(call)) {
+            case GuestSocket socket when Flag.MSG_OOB.isIn(flags) ->
+                    sendUrgent(call, socket, buffers, flags);
             case InetSocket socket when name != 0 && socket.calls() instanceof UdpCalls udp ->
                     udp.send(
                             buffers.gather(0, buffers.length()),
                             0,
                             buffers.length(),
                             SocketAddresses.load(call, socket, name, Errno.ENETUNREACH));
-            case UnixSocket socket
-                    when name != 0 && socket.socketType() == UnixSocket.Type.DATAGRAM ->
-                    socket.send(
-                            buffers.gather(0, buffers.length()),
-                            kernel.unixNames()
-                                    .find(
-                                            call.process,
-                                            SocketAddresses.unixName(call, name, nameLength)));
+            case UnixSocket socket when name != 0 && socket.socketType() == SocketType.DATAGRAM -> {
+                var receiver =
+                        kernel.unixNames()
+                                .find(
+                                        call.process,
+                                        SocketAddresses.unixName(call, name, nameLength));
+                boolean waits =
+                        socket.isBlocking()
+                                && !Flag.MSG_DONTWAIT.isIn(flags)
+                                && receiver.available() > 0
+                                && !socket.fits(buffers.length(), receiver);
+                yield waits
+                        ? TransferCalls.await(
+                                call,
+                                socket,
+                                OpenFileDescription.OUT,
+                                () -> socket.fits(buffers.length(), receiver),
+                                -Errno.EAGAIN)
+                        : socket.send(buffers.gather(0, buffers.length()), receiver);
+            }
             default -> transfers.write(call, buffers, flags);
         };
+    }
+
+    /// Only the last byte is urgent.
+    private long sendUrgent(
+            InterceptedCall call, GuestSocket socket, GuestBuffers buffers, int flags) {
+        if (!(socket instanceof InetSocket inet)) {
+            throw kernel.refuse(Facility.URGENT_DATA);
+        }
+        var data = buffers.gather(0, buffers.length());
+        try {
+            while (call.progress < data.length) {
+                call.progress +=
+                        call.progress < data.length - 1
+                                ? inet.write(
+                                        Arrays.copyOfRange(data, call.progress, data.length - 1))
+                                : (int)
+                                        ErrnoException.check(
+                                                inet.tcp().writeUrgent(data[call.progress]));
+            }
+            return call.progress;
+        } catch (ErrnoException e) {
+            return transfers.failOrBlock(call, socket, OpenFileDescription.OUT, flags, e.errno());
+        }
     }
 
     private static GuestBuffers buffers(InterceptedCall call, ByteBuffer header) {

@@ -1,11 +1,13 @@
 package io.faultline.supervisor;
 
-import io.faultline.jdk.Errno;
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
+import io.faultline.linux.OpenFlags;
+import io.faultline.linux.abi.Flag;
 import io.faultline.supervisor.amd64.Abi;
 import io.faultline.supervisor.file.DescriptorTable;
 import io.faultline.supervisor.file.Epoll;
 import io.faultline.supervisor.file.OpenFileDescription;
-import io.faultline.supervisor.ptrace.ErrnoException;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,7 +36,7 @@ record MultiplexingCalls(Kernel kernel) {
     /// @param description null if the descriptor is not open
     private record Interest(int index, OpenFileDescription description, int events) {
         int ready() {
-            return description == null ? POLLNVAL : description.ready() & events;
+            return description == null ? POLLNVAL : description.poll(events) & events;
         }
     }
 
@@ -52,7 +54,8 @@ record MultiplexingCalls(Kernel kernel) {
     }
 
     private static long pollAll(InterceptedCall call) {
-        ErrnoException.failIf(call.arg(1) < 0 || call.arg(1) > DescriptorTable.LIMIT, Errno.EINVAL);
+        ErrnoException.failIf(
+                call.arg(1) < 0 || call.arg(1) > call.process.descriptors.limit(), Errno.EINVAL);
         var entries = call.memory.struct(call.arg(0), call.intArg(1) * POLLFD_SIZE);
         var interests = new ArrayList<Interest>();
         for (int at = 0; at < entries.limit(); at += POLLFD_SIZE) {
@@ -80,6 +83,9 @@ record MultiplexingCalls(Kernel kernel) {
             InterceptedCall call, List<Interest> interests, Consumer<Interest> report) {
         var ready = interests.stream().filter(it -> it.ready() != 0).toList();
         ready.forEach(report);
+        if (ready.isEmpty() && !call.hasExpired()) {
+            interests.forEach(it -> call.hold(it.description));
+        }
         return ready.isEmpty()
                 ? call.await(() -> isAnyReady(interests), InterceptedCall.OnSignal.FAIL, 0)
                 : ready.size();
@@ -112,7 +118,15 @@ record MultiplexingCalls(Kernel kernel) {
     private static long selectAll(InterceptedCall call, Runnable storeRemaining) {
         int count = call.intArg(0);
         ErrnoException.failIf(count < 0, Errno.EINVAL);
-        int size = Math.ceilDiv(Math.min(count, DescriptorTable.LIMIT), Long.SIZE) * Long.BYTES;
+        int size =
+                Math.ceilDiv(
+                                Math.min(
+                                        count,
+                                        Math.max(
+                                                DescriptorTable.DEFAULT_LIMIT,
+                                                call.process.descriptors.limit())),
+                                Long.SIZE)
+                        * Long.BYTES;
         int bits = size * Byte.SIZE;
         var interests = new ArrayList<Interest>();
         for (int set = 0; set < SELECTED.size(); set++) {
@@ -143,6 +157,7 @@ record MultiplexingCalls(Kernel kernel) {
     }
 
     long epollCreate(InterceptedCall call, long flags) {
+        ErrnoException.failIf(((int) flags & ~OpenFlags.CLOSE_ON_EXEC) != 0, Errno.EINVAL);
         return call.process.descriptors.add(new Epoll(kernel.scheduler()::recheck), flags);
     }
 
@@ -157,18 +172,24 @@ record MultiplexingCalls(Kernel kernel) {
         return 0;
     }
 
-    private static Epoll.Event event(InterceptedCall call) {
+    private Epoll.Event event(InterceptedCall call) {
         var event = call.memory.struct(call.arg(3), Abi.EPOLL_EVENT_SIZE);
-        return new Epoll.Event(event.getInt(0), event.getLong(Abi.EPOLL_DATA_OFFSET));
+        return new Epoll.Event(
+                kernel.require(Flag.Group.EPOLL, event.getInt(0)),
+                event.getLong(Abi.EPOLL_DATA_OFFSET));
     }
 
     long epollWait(InterceptedCall call, long mask) {
+        return epollWait(call, mask, millis(call.intArg(3)));
+    }
+
+    long epollWait(InterceptedCall call, long mask, long timeout) {
         var epoll = call.description(0, Epoll.class, Errno.EINVAL);
         ErrnoException.failIf(call.intArg(2) <= 0, Errno.EINVAL);
         var events = epoll.take(call.intArg(2));
         if (events.isEmpty()) {
             call.useMask(mask);
-            return call.timeout(millis(call.intArg(3)))
+            return call.timeout(timeout)
                     .await(() -> epoll.ready() != 0, InterceptedCall.OnSignal.FAIL, 0);
         }
         var array = Abi.struct(events.size() * Abi.EPOLL_EVENT_SIZE);

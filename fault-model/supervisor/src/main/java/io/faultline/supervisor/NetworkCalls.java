@@ -1,175 +1,239 @@
 package io.faultline.supervisor;
 
-import io.faultline.jdk.Errno;
-import io.faultline.jdk.UdpCalls;
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
+import io.faultline.linux.OpenFlags;
+import io.faultline.linux.SocketCalls;
+import io.faultline.linux.UdpCalls;
+import io.faultline.linux.abi.AddressFamily;
+import io.faultline.linux.abi.Facility;
+import io.faultline.linux.abi.SocketOption;
+import io.faultline.supervisor.file.GuestSocket;
 import io.faultline.supervisor.file.InetSocket;
 import io.faultline.supervisor.file.NetlinkSocket;
 import io.faultline.supervisor.file.OpenFileDescription;
-import io.faultline.supervisor.file.OpenFlags;
+import io.faultline.supervisor.file.SocketType;
 import io.faultline.supervisor.file.UnixSocket;
-import io.faultline.supervisor.ptrace.ErrnoException;
 
 /// The simulated kernel's handlers for creating and connecting sockets: `socket`, `bind`, `listen`,
 /// `accept`, `connect` and `shutdown`. All sockets are simulated; no real socket exists.
 record NetworkCalls(Kernel kernel) {
-
-    static final int TYPE_BITS = 0xF;
-    static final int SOCK_STREAM = 1;
-    static final int SOCK_DGRAM = 2;
-
     private static final int SHUT_RD = 0;
     private static final int SHUT_WR = 1;
+    private static final int SHUT_RDWR = 2;
+    private static final int IPPROTO_ICMP = 1;
+    private static final int IPPROTO_MPTCP = 262;
+    private static final int NETLINK_ROUTE = 0;
 
     /// The socket in the first argument.
-    static OpenFileDescription anySocket(InterceptedCall call) {
-        var description = call.description(0);
-        ErrnoException.failIf(!description.isSocket(), Errno.ENOTSOCK);
-        return description;
+    static GuestSocket anySocket(InterceptedCall call) {
+        return call.description(0, GuestSocket.class, Errno.ENOTSOCK);
     }
 
     long socket(InterceptedCall call) {
-        int type = call.intArg(1) & TYPE_BITS;
+        var type = SocketType.of(call.intArg(1));
         int flags = call.intArg(1) & OpenFlags.NON_BLOCKING;
-        var sockets = kernel.host().sockets();
+        var family = kernel.lookUp(AddressFamily.TABLE, call.intArg(0));
+        call.process.descriptors.requireFree(1);
         var socket =
-                switch (call.intArg(0)) {
-                    case SocketAddresses.AF_INET, SocketAddresses.AF_INET6 -> {
-                        ErrnoException.failIf(
-                                type != SOCK_STREAM && type != SOCK_DGRAM, Errno.EPERM);
-                        if (type == SOCK_STREAM) {
-                            call.process.observer.openedSocket();
+                switch (family) {
+                    case AF_INET, AF_INET6 ->
+                            new InetSocket(
+                                    inetCalls(call, type),
+                                    family == AddressFamily.AF_INET6,
+                                    flags,
+                                    kernel.scheduler()::recheck);
+                    case AF_NETLINK -> {
+                        if (call.intArg(2) != NETLINK_ROUTE) {
+                            throw kernel.refuse(Facility.OTHER_NETLINK_FAMILIES);
                         }
-                        yield new InetSocket(
-                                type == SOCK_STREAM ? sockets.tcp() : sockets.udp(),
-                                call.intArg(0) == SocketAddresses.AF_INET6,
+                        yield new NetlinkSocket(
+                                kernel.host().sockets().address(),
+                                call.process.id,
                                 flags,
+                                () -> kernel.refuse(Facility.OTHER_NETLINK_REQUESTS).errno(),
                                 kernel.scheduler()::recheck);
                     }
-                    case SocketAddresses.AF_NETLINK ->
-                            new NetlinkSocket(sockets.address(), call.process.id, flags);
-                    case SocketAddresses.AF_UNIX ->
-                            new UnixSocket(
-                                    UnixSocket.Type.of(type), flags, kernel.scheduler()::recheck);
-                    default ->
-                            throw kernel.unsupported(
-                                    "the address family " + call.intArg(0), Errno.EAFNOSUPPORT);
+                    case AF_UNIX -> new UnixSocket(type, flags, kernel.scheduler()::recheck);
+                    case AF_PACKET -> throw kernel.refuse(family);
                 };
         return call.process.descriptors.add(socket, call.arg(1));
     }
 
-    long bind(InterceptedCall call) {
-        var description = anySocket(call);
-        if (description instanceof InetSocket socket) {
-            return socket.bind(
-                    SocketAddresses.load(call, socket, call.arg(1), Errno.EADDRNOTAVAIL));
+    /// An ordinary user may open neither raw sockets nor, by default, ICMP sockets.
+    private SocketCalls inetCalls(InterceptedCall call, SocketType type) {
+        int protocol = call.intArg(2);
+        ErrnoException.failIf(type == SocketType.RAW, Errno.EPERM);
+        ErrnoException.failIf(
+                type == SocketType.DATAGRAM && protocol == IPPROTO_ICMP, Errno.EACCES);
+        if (type == SocketType.DATAGRAM
+                && (protocol == 0 || protocol == SocketOption.Level.UDP.number)) {
+            return kernel.host().sockets().udp();
         }
-        if (description instanceof UnixSocket socket) {
-            kernel.unixNames()
-                    .bind(
-                            call.process,
-                            socket,
-                            SocketAddresses.unixName(call, call.arg(1), call.intArg(2)));
+        if (type != SocketType.STREAM
+                || protocol != 0
+                        && protocol != SocketOption.Level.TCP.number
+                        && protocol != IPPROTO_MPTCP) {
+            throw kernel.refuse(Facility.OTHER_IP_PROTOCOLS);
         }
-        return 0;
+        call.process.observer.openedSocket();
+        return kernel.host().sockets().tcp();
     }
 
-    private static InetSocket inetSocket(InterceptedCall call) {
-        anySocket(call);
-        return call.description(0, InetSocket.class, Errno.EOPNOTSUPP);
+    long socketpair(InterceptedCall call) {
+        int flags = call.intArg(1);
+        ErrnoException.failIf(call.intArg(0) != AddressFamily.AF_UNIX.number(), Errno.EOPNOTSUPP);
+        return DescriptorCalls.addPair(
+                call,
+                call.arg(3),
+                UnixSocket.pair(
+                        SocketType.of(flags),
+                        flags & OpenFlags.NON_BLOCKING,
+                        call.process.id,
+                        kernel.scheduler()::recheck),
+                flags);
+    }
+
+    long bind(InterceptedCall call) {
+        return switch (anySocket(call)) {
+            case InetSocket socket ->
+                    socket.bind(
+                            SocketAddresses.load(call, socket, call.arg(1), Errno.EADDRNOTAVAIL));
+            case UnixSocket socket -> {
+                kernel.unixNames()
+                        .bind(
+                                call.process,
+                                socket,
+                                SocketAddresses.unixName(call, call.arg(1), call.intArg(2)));
+                yield 0;
+            }
+            case NetlinkSocket _ ->
+                    0; // It gets no notifications, since the interfaces never change.
+        };
     }
 
     long listen(InterceptedCall call) {
-        if (anySocket(call) instanceof UnixSocket socket) {
-            socket.listen();
-        } else {
-            inetSocket(call).listen(call.intArg(1));
+        switch (anySocket(call)) {
+            case InetSocket socket -> socket.listen(call.intArg(1));
+            case UnixSocket socket -> socket.listen(call.intArg(1), call.process.id);
+            case NetlinkSocket _ -> throw new ErrnoException(Errno.EOPNOTSUPP);
         }
         return 0;
     }
 
     long accept(InterceptedCall call, int flags) {
         var listener = anySocket(call);
-        boolean isListening =
-                listener instanceof UnixSocket unix
-                        ? unix.isListening()
-                        : inetSocket(call).isListening();
-        if (isListening && listener.isBlocking() && listener.ready() == 0) {
-            return TransferCalls.awaitEvent(call, listener, OpenFileDescription.IN, -Errno.EAGAIN);
+        int nonBlocking = DescriptorCalls.creationFlags(flags) & OpenFlags.NON_BLOCKING;
+        call.process.descriptors.requireFree(1);
+        if (listener.isListening() && listener.isBlocking() && listener.ready() == 0) {
+            return TransferCalls.await(
+                    call,
+                    listener,
+                    OpenFileDescription.IN,
+                    () -> listener.ready() != 0 || !listener.isListening(),
+                    -Errno.EAGAIN);
         }
-        var socket =
-                listener instanceof UnixSocket unix
-                        ? unix.accept(flags & OpenFlags.NON_BLOCKING)
-                        : inetSocket(call).accept(flags & OpenFlags.NON_BLOCKING);
-        SocketAddresses.store(call, call.arg(1), call.arg(2), peerName(socket));
+        switch (listener) {
+            case InetSocket inet -> {
+                var socket = inet.accept(nonBlocking);
+                return accepted(
+                        call, socket, SocketAddresses.inet(socket, socket.calls().remote()), flags);
+            }
+            case UnixSocket unix -> {
+                var socket = unix.accept(nonBlocking);
+                return accepted(call, socket, SocketAddresses.unix(socket.peerName()), flags);
+            }
+            case NetlinkSocket _ -> throw new ErrnoException(Errno.EOPNOTSUPP);
+        }
+    }
+
+    private static long accepted(InterceptedCall call, GuestSocket socket, byte[] peer, int flags) {
+        SocketAddresses.store(call, call.arg(1), call.arg(2), peer);
         return call.process.descriptors.add(socket, flags);
     }
 
     long connect(InterceptedCall call) {
-        if (anySocket(call) instanceof UnixSocket socket) {
-            socket.connect(
-                    kernel.unixNames()
-                            .find(
-                                    call.process,
-                                    SocketAddresses.unixName(call, call.arg(1), call.intArg(2))));
-            return 0;
-        }
-        var socket = inetSocket(call);
+        return switch (anySocket(call)) {
+            case InetSocket socket -> connect(call, socket);
+            case UnixSocket socket -> connect(call, socket);
+            case NetlinkSocket _ -> 0;
+        };
+    }
+
+    /// A blocked call gets the outcome of its handshake by connecting again.
+    private static long connect(InterceptedCall call, InetSocket socket) {
         if (socket.calls() instanceof UdpCalls udp
                 && SocketAddresses.family(call, call.arg(1)) == SocketAddresses.AF_UNSPEC) {
             udp.disconnect();
             return 0;
         }
-        if (!call.isRetry()) {
-            var address = SocketAddresses.load(call, socket, call.arg(1), Errno.EADDRNOTAVAIL);
-            int result = socket.calls().connect(address.host(), address.port());
-            if (result != -Errno.EINPROGRESS && result != -Errno.EALREADY || !socket.isBlocking()) {
-                return result;
-            }
-        }
-        int result = socket.tcp().connected();
-        return result == -Errno.EAGAIN
+        int result =
+                socket.connect(
+                        SocketAddresses.load(call, socket, call.arg(1), Errno.EADDRNOTAVAIL));
+        return socket.isBlocking() && (result == -Errno.EINPROGRESS || result == -Errno.EALREADY)
                 ? TransferCalls.awaitEvent(
                         call, socket, OpenFileDescription.OUT, -Errno.EINPROGRESS)
                 : result;
     }
 
+    private long connect(InterceptedCall call, UnixSocket socket) {
+        var server =
+                kernel.unixNames()
+                        .find(
+                                call.process,
+                                SocketAddresses.unixName(call, call.arg(1), call.intArg(2)));
+        if (socket.isBlocking() && server.isBacklogFull()) {
+            return TransferCalls.await(
+                    call,
+                    socket,
+                    OpenFileDescription.OUT,
+                    () -> !server.isBacklogFull(),
+                    -Errno.EAGAIN);
+        }
+        socket.connect(server, call.process.id);
+        return 0;
+    }
+
     long shutdown(InterceptedCall call) {
-        boolean reading = call.intArg(1) != SHUT_WR;
-        boolean writing = call.intArg(1) != SHUT_RD;
+        int how = call.intArg(1);
+        ErrnoException.failIf(how < SHUT_RD || how > SHUT_RDWR, Errno.EINVAL);
         return switch (anySocket(call)) {
             case UnixSocket socket -> {
-                socket.shutdown(reading, writing);
+                socket.shutdown(how != SHUT_WR, how != SHUT_RD);
                 yield 0;
             }
-            case InetSocket socket when socket.isStream() ->
-                    socket.tcp().shutdown(reading, writing);
-            default -> -Errno.ENOTCONN;
+            case InetSocket socket -> socket.shutdown(how != SHUT_WR, how != SHUT_RD);
+            case NetlinkSocket _ -> -Errno.EOPNOTSUPP;
         };
     }
 
     long getsockname(InterceptedCall call) {
-        var name =
+        SocketAddresses.store(
+                call,
+                call.arg(1),
+                call.arg(2),
                 switch (anySocket(call)) {
                     case InetSocket socket -> SocketAddresses.inet(socket, socket.local());
                     case UnixSocket socket -> SocketAddresses.unix(socket.name());
-                    case OpenFileDescription other ->
-                            SocketAddresses.netlink(((NetlinkSocket) other).port());
-                };
-        SocketAddresses.store(call, call.arg(1), call.arg(2), name);
+                    case NetlinkSocket socket -> SocketAddresses.netlink(socket.port());
+                });
         return 0;
     }
 
     long getpeername(InterceptedCall call) {
-        SocketAddresses.store(call, call.arg(1), call.arg(2), peerName(anySocket(call)));
+        SocketAddresses.store(
+                call,
+                call.arg(1),
+                call.arg(2),
+                switch (anySocket(call)) {
+                    case InetSocket socket ->
+                            SocketAddresses.inet(
+                                    socket,
+                                    socket.peer()
+                                            .orElseThrow(() -> new ErrnoException(Errno.ENOTCONN)));
+                    case UnixSocket socket -> SocketAddresses.unix(socket.peerName());
+                    case NetlinkSocket _ -> SocketAddresses.netlink(0);
+                });
         return 0;
-    }
-
-    private static byte[] peerName(OpenFileDescription description) {
-        return switch (description) {
-            case InetSocket socket when socket.calls().remote() != null ->
-                    SocketAddresses.inet(socket, socket.calls().remote());
-            case UnixSocket socket -> SocketAddresses.unix(socket.peerName());
-            default -> throw new ErrnoException(Errno.ENOTCONN);
-        };
     }
 }

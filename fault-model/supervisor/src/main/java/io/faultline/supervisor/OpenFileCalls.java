@@ -1,14 +1,19 @@
 package io.faultline.supervisor;
 
-import io.faultline.jdk.Disk;
-import io.faultline.jdk.Errno;
+import io.faultline.linux.Disk;
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
+import io.faultline.linux.abi.Flag;
+import io.faultline.linux.abi.Resource;
+import io.faultline.supervisor.amd64.Abi;
 import io.faultline.supervisor.file.Device;
 import io.faultline.supervisor.file.Directory;
 import io.faultline.supervisor.file.MountTable;
 import io.faultline.supervisor.file.MountTable.Location;
 import io.faultline.supervisor.file.OpenFile;
-import io.faultline.supervisor.ptrace.ErrnoException;
+import io.faultline.supervisor.file.Pipe;
 
+import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
@@ -38,15 +43,16 @@ record OpenFileCalls(Kernel kernel) {
         return true;
     }
 
-    long fstat(InterceptedCall call) {
-        call.memory.write(call.arg(1), call.description(0).stat().encode());
-        return 0;
+    /// Fails with `EFBIG`, and raises `SIGXFSZ`, if a size exceeds `RLIMIT_FSIZE`.
+    static void requireSize(Kernel kernel, InterceptedCall call, long size) {
+        if (size > call.process.limits.soft(Resource.RLIMIT_FSIZE)) {
+            kernel.signals().raise(call.thread, SignalDelivery.SIGXFSZ);
+            throw new ErrnoException(Errno.EFBIG);
+        }
     }
 
-    long fchmod(InterceptedCall call) {
-        if (call.description(0) instanceof OpenFile file) {
-            file.setPermissions(call.intArg(1));
-        }
+    long fstat(InterceptedCall call) {
+        call.memory.write(call.arg(1), call.description(0).stat().encode());
         return 0;
     }
 
@@ -65,17 +71,50 @@ record OpenFileCalls(Kernel kernel) {
         if (stalls(kernel, call, file)) {
             return InterceptedCall.BLOCKED;
         }
+        requireSize(kernel, call, call.arg(1));
         file.truncate(call.arg(1));
         return 0;
     }
 
-    /// The disk model reserves no blocks, so it answers like a file system without this call.
     long fallocate(InterceptedCall call) {
+        int mode = kernel.require(Flag.Group.ALLOCATE, call.intArg(1));
         var file = call.description(0, OpenFile.class, Errno.ENODEV);
-        ErrnoException.failIf(
-                file.mount() != MountTable.Mount.MEMORY || call.intArg(1) != 0, Errno.EOPNOTSUPP);
-        file.truncate(Math.max(file.size(), call.arg(2) + call.arg(3)));
+        long from = call.arg(2);
+        long end = from + call.arg(3);
+        boolean punches = Flag.FALLOC_FL_PUNCH_HOLE.isIn(mode);
+        ErrnoException.failIf(from < 0 || call.arg(3) <= 0, Errno.EINVAL);
+        ErrnoException.failIf(punches && !Flag.FALLOC_FL_KEEP_SIZE.isIn(mode), Errno.EOPNOTSUPP);
+        ErrnoException.failIf(!file.isWritable(), Errno.EBADF);
+        ErrnoException.failIf(end < 0, Errno.EFBIG);
+        if (stalls(kernel, call, file)) {
+            return InterceptedCall.BLOCKED;
+        }
+        if (!punches) {
+            file.reserve(from, end - from);
+        }
+        if (punches || Flag.FALLOC_FL_ZERO_RANGE.isIn(mode)) {
+            zero(file, from, Math.min(end, file.size()));
+        }
+        if (!Flag.FALLOC_FL_KEEP_SIZE.isIn(mode) && end > file.size()) {
+            requireSize(kernel, call, end);
+            file.truncate(end);
+        }
         return 0;
+    }
+
+    /// Overwrites the blocks that are not zeros yet, so that holes stay holes.
+    private static void zero(OpenFile file, long from, long end) {
+        for (long at = from; at < end; at = (at / Abi.PAGE + 1) * Abi.PAGE) {
+            var zeros = new byte[(int) Math.min(end - at, Abi.PAGE - at % Abi.PAGE)];
+            if (!Arrays.equals(file.readAt(at, zeros.length), zeros)) {
+                file.writeAt(at, zeros);
+            }
+        }
+    }
+
+    /// For hints such as `posix_fadvise`, which have no effect on a file.
+    long advise(InterceptedCall call) {
+        return call.description(0) instanceof Pipe.End ? -Errno.ESPIPE : 0;
     }
 
     long sync(InterceptedCall call, Disk.SyncMode mode) {

@@ -1,29 +1,34 @@
 package io.faultline.supervisor;
 
-import io.faultline.jdk.Errno;
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
+import io.faultline.linux.OpenFlags;
+import io.faultline.linux.abi.Flag;
 import io.faultline.supervisor.amd64.Abi;
 import io.faultline.supervisor.file.Directory;
+import io.faultline.supervisor.file.FileHandle;
 import io.faultline.supervisor.file.FileType;
+import io.faultline.supervisor.file.Inotify;
 import io.faultline.supervisor.file.MountTable;
 import io.faultline.supervisor.file.MountTable.Location;
+import io.faultline.supervisor.file.MountTable.Mount;
+import io.faultline.supervisor.file.OpenFile;
 import io.faultline.supervisor.file.OpenFileDescription;
-import io.faultline.supervisor.file.OpenFlags;
-import io.faultline.supervisor.ptrace.ErrnoException;
+import io.faultline.supervisor.file.Pipe;
+import io.faultline.supervisor.ptrace.GuestText;
 import io.faultline.supervisor.ptrace.RealSystem;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /// The simulated kernel's handlers for the system calls that open or inspect files by path, such as
 /// `open`, `stat`, `access`, `readlink` and `chdir`.
 record PathCalls(Kernel kernel) {
-    /// `AT_SYMLINK_NOFOLLOW`.
-    static final int NO_FOLLOW = 0x100;
 
     static final int CREAT_FLAGS = OpenFlags.CREATE | OpenFlags.WRITE_ONLY | OpenFlags.TRUNCATE;
     static final int PERMISSIONS = 0xFFF;
 
-    private static final int AT_EMPTY_PATH = 0x1000;
+    private static final int ALL_ACCESS = 0x1FF;
+    private static final int ALL_MODES = 7;
     private static final int W_OK = 2;
     private static final int OWNER_SHIFT = 6;
 
@@ -39,7 +44,13 @@ record PathCalls(Kernel kernel) {
             }
             directory = file.name();
         }
-        return kernel.mounts().resolve(directory, path, follows);
+        var location = kernel.mounts().resolve(directory, path, follows);
+        ErrnoException.failIf(
+                (path.endsWith("/") || path.endsWith("/."))
+                        && kernel.files().exists(location)
+                        && !FileType.DIRECTORY.isOf(kernel.files().stat(location)),
+                Errno.ENOTDIR);
+        return location;
     }
 
     /// A device or generated file, unless the host has a file of that name.
@@ -51,6 +62,11 @@ record PathCalls(Kernel kernel) {
     }
 
     long open(InterceptedCall call, PathArgument path, int flags, int mode) {
+        if (call.opening != null) {
+            return finishOpening(call, flags);
+        }
+        kernel.require(Flag.Group.OPEN, flags);
+        call.process.descriptors.requireFree(1);
         boolean creates = OpenFlags.has(flags, OpenFlags.CREATE);
         boolean follows =
                 !OpenFlags.has(flags, Abi.O_NOFOLLOW)
@@ -59,6 +75,16 @@ record PathCalls(Kernel kernel) {
         var special = special(call, location, flags);
         if (special.isPresent()) {
             return call.process.descriptors.add(special.get(), flags);
+        }
+        kernel.systemFiles().refuseIfUnlisted(call.process, location);
+        ErrnoException.failIf(creates && path.path().endsWith("/"), Errno.EISDIR);
+        var fifo =
+                !(creates && OpenFlags.has(flags, OpenFlags.EXCLUSIVE))
+                                && !OpenFlags.has(flags, OpenFlags.PATH | Abi.O_DIRECTORY)
+                        ? kernel.files().fifo(location)
+                        : Optional.<Pipe>empty();
+        if (fifo.isPresent()) {
+            return openFifo(call, fifo.get(), flags);
         }
         if (creates
                 && !kernel.files().exists(location)
@@ -70,6 +96,83 @@ record PathCalls(Kernel kernel) {
                 flags);
     }
 
+    private long openFifo(InterceptedCall call, Pipe fifo, int flags) {
+        ErrnoException.failIf(
+                (flags & OpenFlags.ACCESS_MODE) == OpenFlags.WRITE_ONLY
+                        && OpenFlags.has(flags, OpenFlags.NON_BLOCKING)
+                        && !fifo.hasReader(),
+                Errno.ENXIO);
+        call.opening = fifo.open(flags, kernel.scheduler()::recheck);
+        call.hold(call.opening);
+        return finishOpening(call, flags);
+    }
+
+    /// A blocking `open` of a FIFO waits for the other side.
+    private static long finishOpening(InterceptedCall call, int flags) {
+        var end = call.opening;
+        return end.isBlocking() && !end.hasMetPeer()
+                ? call.await(end::hasMetPeer, InterceptedCall.OnSignal.RESTART)
+                : call.process.descriptors.add(end, flags);
+    }
+
+    /// The file at a path, as the flags of an `*at` call select it; empty for a device, socket,
+    /// pipe or generated file, whose attributes are fixed.
+    Optional<FileHandle> handle(InterceptedCall call, PathArgument path, int flags) {
+        kernel.require(Flag.Group.AT, flags);
+        if (isDescriptor(path, flags)) {
+            return call.process.descriptors.get(path.directory()) instanceof OpenFile file
+                    ? Optional.of(file.handle())
+                    : Optional.empty();
+        }
+        var location = resolve(call, path, flags);
+        return special(call, location, OpenFlags.READ_ONLY).isPresent()
+                ? Optional.empty()
+                : Optional.of(kernel.files().handle(location));
+    }
+
+    private static boolean isDescriptor(PathArgument path, int flags) {
+        return path.path().isEmpty()
+                && Flag.AT_EMPTY_PATH.isIn(flags)
+                && path.directory() != RealSystem.AT_FDCWD;
+    }
+
+    private Location resolve(InterceptedCall call, PathArgument path, int flags) {
+        boolean isItself = path.path().isEmpty() && Flag.AT_EMPTY_PATH.isIn(flags);
+        return resolve(
+                call,
+                isItself ? new PathArgument(path.directory(), ".") : path,
+                !Flag.AT_SYMLINK_NOFOLLOW.isIn(flags));
+    }
+
+    /// For `statfs`: whether a file is in `/dev/shm`.
+    boolean isInMemory(InterceptedCall call, PathArgument path, int flags) {
+        if (isDescriptor(path, flags)) {
+            return call.description(0) instanceof OpenFile file && file.mount() == Mount.MEMORY;
+        }
+        var location = resolve(call, path, true);
+        stat(call, location);
+        return location.mount() == Mount.MEMORY;
+    }
+
+    long addWatch(InterceptedCall call) {
+        var inotify = call.description(0, Inotify.class, Errno.EINVAL);
+        var location =
+                resolve(
+                        call,
+                        new PathArgument(RealSystem.AT_FDCWD, call.pathArg(1)),
+                        !call.hasFlag(2, Inotify.IN_DONT_FOLLOW));
+        ErrnoException.failIf(
+                !FileType.DIRECTORY.isOf(kernel.files().stat(location))
+                        && call.hasFlag(2, Inotify.IN_ONLYDIR),
+                Errno.ENOTDIR);
+        return inotify.watch(kernel.files().handle(location).node(), call.intArg(2));
+    }
+
+    long removeWatch(InterceptedCall call) {
+        call.description(0, Inotify.class, Errno.EINVAL).unwatch(call.intArg(1));
+        return 0;
+    }
+
     private Abi.Stat stat(InterceptedCall call, Location location) {
         return special(call, location, OpenFlags.READ_ONLY)
                 .map(OpenFileDescription::stat)
@@ -77,23 +180,27 @@ record PathCalls(Kernel kernel) {
     }
 
     long stat(InterceptedCall call, PathArgument path, long result, int flags) {
+        kernel.require(Flag.Group.AT, flags);
         Abi.Stat stat;
-        if (path.path().isEmpty() && (flags & AT_EMPTY_PATH) != 0) {
-            stat =
-                    path.directory() == RealSystem.AT_FDCWD
-                            ? stat(
-                                    call,
-                                    resolve(call, new PathArgument(path.directory(), "."), true))
-                            : call.process.descriptors.get(path.directory()).stat();
+        if (isDescriptor(path, flags)) {
+            stat = call.process.descriptors.get(path.directory()).stat();
         } else {
-            stat = stat(call, resolve(call, path, (flags & NO_FOLLOW) == 0));
+            var location = resolve(call, path, flags);
+            stat =
+                    Flag.AT_SYMLINK_NOFOLLOW.isIn(flags)
+                                    && kernel.systemFiles()
+                                            .linkText(call.process, location.name())
+                                            .isPresent()
+                            ? FileType.LINK.stat(ALL_ACCESS)
+                            : stat(call, location);
         }
         call.memory.write(result, stat.encode());
         return 0;
     }
 
-    long access(InterceptedCall call, PathArgument path, int wanted) {
-        var location = resolve(call, path, true);
+    long access(InterceptedCall call, PathArgument path, int wanted, int flags) {
+        ErrnoException.failIf((wanted & ~ALL_MODES) != 0, Errno.EINVAL);
+        var location = resolve(call, path, kernel.require(Flag.Group.AT, flags));
         int granted = stat(call, location).mode() >> OWNER_SHIFT;
         ErrnoException.failIf(
                 (wanted & W_OK) != 0 && location.mount() == MountTable.Mount.INSTALLED,
@@ -105,13 +212,13 @@ record PathCalls(Kernel kernel) {
         var location = resolve(call, path, false);
         var target =
                 kernel.systemFiles()
-                        .linkTarget(call.process, location.name())
+                        .linkText(call.process, location.name())
                         .or(() -> kernel.mounts().linkTarget(location.name()));
         if (target.isEmpty()) {
             stat(call, location);
             return -Errno.EINVAL;
         }
-        var bytes = target.get().getBytes(StandardCharsets.UTF_8);
+        var bytes = GuestText.encode(target.get());
         int length = Math.clamp(size, 0, bytes.length);
         call.memory.write(buffer, bytes, 0, length);
         return length;
@@ -125,7 +232,8 @@ record PathCalls(Kernel kernel) {
     }
 
     long getcwd(InterceptedCall call) {
-        var bytes = (call.process.directory + '\0').getBytes(StandardCharsets.UTF_8);
+        stat(call, kernel.mounts().resolve(call.process.directory, ".", false));
+        var bytes = GuestText.encode(call.process.directory + '\0');
         ErrnoException.failIf(bytes.length > call.arg(1), Errno.ERANGE);
         call.memory.write(call.arg(0), bytes);
         return bytes.length;
@@ -133,7 +241,7 @@ record PathCalls(Kernel kernel) {
 
     long umask(InterceptedCall call) {
         int before = call.process.umask;
-        call.process.umask = call.intArg(0) & PERMISSIONS;
+        call.process.umask = call.intArg(0) & ALL_ACCESS;
         return before;
     }
 }

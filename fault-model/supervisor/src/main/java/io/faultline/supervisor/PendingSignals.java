@@ -1,12 +1,14 @@
 package io.faultline.supervisor;
 
-import java.util.HashMap;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 
-/// The signals that the supervisor has sent to a guest thread or process but not yet delivered, at
-/// most one per signal number.
+/// The signals that the supervisor has sent to a guest thread or process but not yet delivered.
+/// Only real-time signals queue (`signal(7)`).
 final class PendingSignals {
-    private final Map<Integer, SignalInfo> signals = new HashMap<>(); // never iterated
+    private static final int FIRST_REAL_TIME = 32;
+
+    private final List<SignalInfo> signals = new ArrayList<>(0);
     private long mask;
 
     static long bit(int signal) {
@@ -17,24 +19,30 @@ final class PendingSignals {
         return mask;
     }
 
-    /// @return false if that signal is already pending
+    /// @return false if the signal merges with a pending one. A timer has only one pending signal
     boolean add(SignalInfo signal) {
-        if ((mask & bit(signal.number())) != 0) {
+        if (signal.number() < FIRST_REAL_TIME
+                ? (mask & bit(signal.number())) != 0
+                : signal.code() == SignalInfo.SI_TIMER && signals.contains(signal)) {
             return false;
         }
         mask |= bit(signal.number());
-        signals.put(signal.number(), signal);
+        signals.add(signal);
         return true;
     }
 
     /// Null if it is not pending.
     SignalInfo take(int signal) {
-        boolean isPending = (mask & bit(signal)) != 0;
-        mask &= ~bit(signal);
-        return isPending ? signals.remove(signal) : null;
+        var taken = signals.stream().filter(it -> it.number() == signal).findFirst().orElse(null);
+        signals.remove(taken);
+        if (signals.stream().noneMatch(it -> it.number() == signal)) {
+            mask &= ~bit(signal);
+        }
+        return taken;
     }
 
     void retain(long kept) {
         mask &= kept;
+        signals.removeIf(it -> (kept & bit(it.number())) == 0);
     }
 }

@@ -1,9 +1,16 @@
 package io.faultline.supervisor;
 
-import io.faultline.jdk.Errno;
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
+import io.faultline.linux.OpenFlags;
+import io.faultline.linux.abi.Facility;
+import io.faultline.linux.abi.Flag;
+import io.faultline.linux.abi.PrctlOption;
+import io.faultline.linux.abi.Resource;
 import io.faultline.supervisor.amd64.Abi;
 import io.faultline.supervisor.amd64.SystemCall;
-import io.faultline.supervisor.ptrace.ErrnoException;
+import io.faultline.supervisor.file.OpenFile;
+import io.faultline.supervisor.ptrace.RealSystem;
 import io.faultline.supervisor.ptrace.Tracee;
 
 import java.util.function.ToLongFunction;
@@ -11,51 +18,23 @@ import java.util.function.ToLongFunction;
 /// The simulated kernel's handlers for the life cycle and identity of processes and threads, such
 /// as `clone`, `fork`, `execve`, `exit`, `wait4` and `setsid`.
 record ProcessCalls(Kernel kernel) {
-    private static final long CLONE_VM = 0x100;
-    private static final long CLONE_FS = 0x200;
-    private static final long CLONE_FILES = 0x400;
-    private static final long CLONE_SIGHAND = 0x800;
-    private static final long CLONE_PIDFD = 0x1000;
-    private static final long CLONE_VFORK = 0x4000;
-    private static final long CLONE_PARENT = 0x8000;
-    private static final long CLONE_THREAD = 0x1_0000;
-    private static final long CLONE_SYSVSEM = 0x4_0000;
-    private static final long CLONE_SETTLS = 0x8_0000;
-    private static final long CLONE_PARENT_SETTID = 0x10_0000;
-    private static final long CLONE_CHILD_CLEARTID = 0x20_0000;
-    private static final long CLONE_DETACHED = 0x40_0000;
-    private static final long CLONE_CHILD_SETTID = 0x100_0000;
-    private static final long EXIT_SIGNAL = 0xFF;
-
     /// The flags that the supervisor implements itself, instead of passing them to Linux.
-    private static final long EMULATED =
-            CLONE_VFORK | CLONE_PARENT_SETTID | CLONE_CHILD_CLEARTID | CLONE_CHILD_SETTID;
+    private static final int EMULATED =
+            Flag.CLONE_VFORK.bit()
+                    | Flag.CLONE_PARENT_SETTID.bit()
+                    | Flag.CLONE_CHILD_CLEARTID.bit()
+                    | Flag.CLONE_CHILD_SETTID.bit()
+                    | Flag.CLONE_PIDFD.bit();
 
-    private static final long OF_PROCESS = EMULATED | EXIT_SIGNAL | CLONE_VM | CLONE_SETTLS;
-    private static final long OF_THREAD =
-            OF_PROCESS
-                    | CLONE_FS
-                    | CLONE_FILES
-                    | CLONE_SIGHAND
-                    | CLONE_THREAD
-                    | CLONE_SYSVSEM
-                    | CLONE_DETACHED;
+    private static final int ONLY_OF_THREADS =
+            Flag.CLONE_FS.bit() | Flag.CLONE_FILES.bit() | Flag.CLONE_SIGHAND.bit();
 
     private static final int ERESTARTNOINTR = 513;
-    private static final int WNOHANG = 1;
-    private static final int WNOWAIT = 0x100_0000;
+    private static final int P_ALL = 0;
     private static final int P_PID = 1;
     private static final int P_PGID = 2;
-    private static final int RUSAGE_SIZE = 144;
-
-    private static final int PR_SET_PDEATHSIG = 1;
-    private static final int PR_GET_DUMPABLE = 3;
-    private static final int PR_SET_DUMPABLE = 4;
-    private static final int PR_SET_NAME = 15;
-    private static final int PR_GET_NAME = 16;
-    private static final int PR_SET_TIMERSLACK = 29;
-    private static final int PR_SET_THP_DISABLE = 41;
-    private static final int PR_GET_THP_DISABLE = 42;
+    private static final int P_PIDFD = 3;
+    private static final int LAST_CAPABILITY = 40;
 
     long getpgid(InterceptedCall call) {
         return kernel.processes().get(call.process, call.intArg(0)).group;
@@ -63,6 +42,7 @@ record ProcessCalls(Kernel kernel) {
 
     long setpgid(InterceptedCall call) {
         var process = kernel.processes().get(call.process, call.intArg(0));
+        ErrnoException.failIf(call.intArg(1) < 0, Errno.EINVAL);
         process.group = call.intArg(1) == 0 ? process.id : call.intArg(1);
         return 0;
     }
@@ -84,22 +64,66 @@ record ProcessCalls(Kernel kernel) {
         return call.thread.id;
     }
 
-    /// Older kernels refuse the other options with `EINVAL`, too.
     long prctl(InterceptedCall call) {
-        return switch (call.intArg(0)) {
+        var process = call.process;
+        var option = kernel.lookUp(PrctlOption.TABLE, call.intArg(0));
+        return switch (option) {
             case PR_SET_PDEATHSIG -> {
-                call.process.parentDeathSignal = call.intArg(1);
+                process.parentDeathSignal = call.intArg(1);
+                yield 0;
+            }
+            case PR_GET_PDEATHSIG -> {
+                call.memory.writeInt(call.arg(1), process.parentDeathSignal);
+                yield 0;
+            }
+            case PR_SET_CHILD_SUBREAPER -> {
+                process.isSubreaper = call.arg(1) != 0;
+                yield 0;
+            }
+            case PR_GET_CHILD_SUBREAPER -> {
+                call.memory.writeInt(call.arg(1), process.isSubreaper ? 1 : 0);
                 yield 0;
             }
             case PR_SET_NAME, PR_GET_NAME -> call.executeUnchanged();
-            case PR_GET_DUMPABLE, PR_GET_THP_DISABLE -> 1;
-            case PR_SET_DUMPABLE, PR_SET_TIMERSLACK, PR_SET_THP_DISABLE -> 0;
-            default -> -Errno.EINVAL;
+            case PR_CAPBSET_READ ->
+                    call.arg(1) < 0 || call.arg(1) > LAST_CAPABILITY ? -Errno.EINVAL : 0;
+            case PR_GET_DUMPABLE, PR_GET_THP_DISABLE, PR_GET_NO_NEW_PRIVS, PR_GET_TIMERSLACK -> 1;
+            case PR_SET_DUMPABLE,
+                    PR_SET_TIMERSLACK,
+                    PR_SET_THP_DISABLE,
+                    PR_GET_KEEPCAPS,
+                    PR_SET_KEEPCAPS,
+                    PR_GET_SECCOMP,
+                    PR_GET_SECUREBITS,
+                    PR_SET_NO_NEW_PRIVS,
+                    PR_CAP_AMBIENT ->
+                    0;
+            case PR_SET_SECCOMP,
+                    PR_CAPBSET_DROP,
+                    PR_SET_SECUREBITS,
+                    PR_SET_MM,
+                    PR_GET_AUXV,
+                    PR_SET_VMA,
+                    PR_SET_PTRACER ->
+                    throw kernel.refuse(option);
         };
     }
 
+    long pidfdOpen(InterceptedCall call) {
+        ErrnoException.failIf(
+                call.intArg(0) <= 0 || (call.intArg(1) & ~OpenFlags.NON_BLOCKING) != 0,
+                Errno.EINVAL);
+        return call.process.descriptors.add(
+                new ProcessDescriptor(
+                        kernel.processes().get(call.process, call.intArg(0)), call.intArg(1)),
+                OpenFlags.CLOSE_ON_EXEC);
+    }
+
     long cloneTask(InterceptedCall call) {
-        return create(call, call.arg(0), call.arg(1));
+        return create(
+                call,
+                Integer.toUnsignedLong(kernel.require(Flag.Group.CLONE, call.intArg(0))),
+                call.arg(1));
     }
 
     long fork(InterceptedCall call) {
@@ -107,21 +131,24 @@ record ProcessCalls(Kernel kernel) {
     }
 
     long vfork(InterceptedCall call) {
-        return create(call, CLONE_VM | CLONE_VFORK | SignalDelivery.SIGCHLD, 0);
+        return create(
+                call, Flag.CLONE_VM.bit() | Flag.CLONE_VFORK.bit() | SignalDelivery.SIGCHLD, 0);
     }
 
     private long create(InterceptedCall call, long flags, long stack) {
-        boolean isThread = (flags & CLONE_THREAD) != 0;
-        ErrnoException.failIf((flags & CLONE_PIDFD) != 0, Errno.EINVAL);
-        if ((flags & ~(isThread ? OF_THREAD : OF_PROCESS)) != 0) {
-            throw kernel.unsupported(
-                    "clone with the flags 0x" + Long.toHexString(flags), Errno.EINVAL);
+        boolean isThread = Flag.CLONE_THREAD.isIn(flags);
+        if (!isThread && (flags & ONLY_OF_THREADS) != 0) {
+            throw kernel.refuse(Facility.SHARED_PROCESS_STATE);
         }
+        ErrnoException.failIf(
+                kernel.processes().threadCount() >= call.process.limits.soft(Resource.RLIMIT_NPROC),
+                Errno.EAGAIN);
+        call.process.descriptors.requireFree(Flag.CLONE_PIDFD.isIn(flags) ? 1 : 0);
         var tracee = call.thread.tracee;
         long result =
                 tracee.execute(
                         SystemCall.CLONE,
-                        flags & ~EMULATED | (isThread ? 0 : CLONE_PARENT),
+                        flags & ~EMULATED | (isThread ? 0 : Flag.CLONE_PARENT.bit()),
                         stack,
                         call.arg(2),
                         call.arg(3),
@@ -143,9 +170,11 @@ record ProcessCalls(Kernel kernel) {
                         ? kernel.processes().addThread(call.process, tracee.lastClone())
                         : kernel.processes()
                                 .addProcess(
-                                        call.process, tracee.lastClone(), (flags & CLONE_VM) != 0);
+                                        call.process,
+                                        tracee.lastClone(),
+                                        Flag.CLONE_VM.isIn(flags));
         storeThreadId(call, flags, child);
-        if ((flags & CLONE_VFORK) != 0) {
+        if (Flag.CLONE_VFORK.isIn(flags)) {
             child.process.vforkCall = call;
             return call.await(null, InterceptedCall.OnSignal.WAIT);
         }
@@ -153,19 +182,37 @@ record ProcessCalls(Kernel kernel) {
     }
 
     private static void storeThreadId(InterceptedCall call, long flags, GuestThread child) {
-        if ((flags & CLONE_PARENT_SETTID) != 0) {
+        if (Flag.CLONE_PARENT_SETTID.isIn(flags)) {
             call.memory.writeInt(call.arg(2), child.id);
         }
-        if ((flags & CLONE_CHILD_SETTID) != 0) {
+        if (Flag.CLONE_PIDFD.isIn(flags)) {
+            call.memory.writeInt(
+                    call.arg(2),
+                    call.process.descriptors.add(
+                            new ProcessDescriptor(child.process, 0), OpenFlags.CLOSE_ON_EXEC));
+        }
+        if (Flag.CLONE_CHILD_SETTID.isIn(flags)) {
             child.tracee.memory().writeInt(call.arg(Abi.CLONE_CHILD_TID), child.id);
         }
-        if ((flags & CLONE_CHILD_CLEARTID) != 0) {
+        if (Flag.CLONE_CHILD_CLEARTID.isIn(flags)) {
             child.clearOnExit = call.arg(Abi.CLONE_CHILD_TID);
         }
     }
 
     long execve(InterceptedCall call) {
         kernel.processes().execute(call.thread, call.pathArg(0), call.arg(1), call.arg(2));
+        return InterceptedCall.NO_RETURN;
+    }
+
+    long execveat(InterceptedCall call) {
+        var path = call.pathArg(1);
+        kernel.require(Flag.Group.AT, call.intArg(4));
+        if (!path.startsWith("/") && call.intArg(0) != RealSystem.AT_FDCWD) {
+            path =
+                    call.description(0, OpenFile.class, Errno.EACCES).name()
+                            + (path.isEmpty() ? "" : "/" + path);
+        }
+        kernel.processes().execute(call.thread, path, call.arg(2), call.arg(3));
         return InterceptedCall.NO_RETURN;
     }
 
@@ -190,7 +237,7 @@ record ProcessCalls(Kernel kernel) {
                 call.intArg(2),
                 child -> {
                     call.memory.writeInt(call.arg(1), child.status.getAsInt());
-                    call.memory.write(call.arg(3), new byte[RUSAGE_SIZE]);
+                    call.memory.write(call.arg(3), new byte[TimeCalls.RUSAGE_SIZE]);
                     return child.id;
                 });
     }
@@ -200,7 +247,10 @@ record ProcessCalls(Kernel kernel) {
                 switch (call.intArg(0)) {
                     case P_PID -> call.intArg(1);
                     case P_PGID -> -call.intArg(1);
-                    default -> -1;
+                    case P_PIDFD ->
+                            call.description(1, ProcessDescriptor.class, Errno.EBADF).process().id;
+                    case P_ALL -> -1;
+                    default -> throw new ErrnoException(Errno.EINVAL);
                 };
         call.memory.write(call.arg(2), new byte[Tracee.SIGNAL_INFO_SIZE]);
         return awaitChild(
@@ -216,6 +266,7 @@ record ProcessCalls(Kernel kernel) {
     /// @param selector as the first argument of `waitpid`
     private long awaitChild(
             InterceptedCall call, int selector, int options, ToLongFunction<GuestProcess> report) {
+        kernel.require(Flag.Group.WAIT, options);
         int group = selector == 0 ? call.process.group : -selector;
         var children =
                 kernel.processes().children(call.process).stream()
@@ -224,14 +275,14 @@ record ProcessCalls(Kernel kernel) {
         ErrnoException.failIf(children.isEmpty(), Errno.ECHILD);
         for (var child : children) {
             if (child.hasExited()) {
-                if ((options & WNOWAIT) == 0) {
+                if (!Flag.WNOWAIT.isIn(options)) {
                     kernel.processes().forget(child);
                 }
                 return report.applyAsLong(child);
             }
         }
         int exited = call.process.exitedChildren;
-        return (options & WNOHANG) == 0
+        return !Flag.WNOHANG.isIn(options)
                 ? call.await(
                         () -> call.process.exitedChildren != exited,
                         InterceptedCall.OnSignal.RESTART)

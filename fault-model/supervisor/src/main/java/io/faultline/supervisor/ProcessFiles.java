@@ -1,5 +1,11 @@
 package io.faultline.supervisor;
 
+import static io.faultline.linux.abi.Support.SUPPORTED;
+import static io.faultline.linux.abi.Support.partial;
+
+import io.faultline.linux.abi.Feature;
+import io.faultline.linux.abi.Resource;
+import io.faultline.linux.abi.Support;
 import io.faultline.supervisor.file.GeneratedDirectory;
 import io.faultline.supervisor.file.GeneratedFile;
 import io.faultline.supervisor.file.OpenFile;
@@ -7,6 +13,7 @@ import io.faultline.supervisor.file.OpenFileDescription;
 import io.faultline.supervisor.ptrace.GuestLauncher;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -17,8 +24,63 @@ record ProcessFiles(Kernel kernel) {
 
     static final String ROOT = "/proc";
 
-    private static final List<String> ENTRIES =
-            List.of("cmdline", "comm", "cwd", "exe", "fd", "maps", "stat", "statm", "status");
+    /// The entries of a process's directory.
+    private enum Name {
+        CGROUP(SUPPORTED),
+        CMDLINE(SUPPORTED),
+        COMM(partial("the name of the executable")),
+        CWD(SUPPORTED),
+        ENVIRON(SUPPORTED),
+        EXE(SUPPORTED),
+        FD(SUPPORTED),
+        IO(partial("no usage is counted")),
+        LIMITS(SUPPORTED),
+        MAPS(partial("without devices and inodes")),
+        MOUNTINFO(SUPPORTED),
+        MOUNTS(SUPPORTED),
+        NET(SUPPORTED),
+        OOM_SCORE_ADJ(partial("writes have no effect")),
+        ROOT(SUPPORTED),
+        SMAPS(partial("empty")),
+        STAT(partial("no usage is counted")),
+        STATM(partial("no usage is counted")),
+        STATUS(partial("the name, state, ids and number of threads")),
+        TASK(partial("a thread has the files of its process"));
+
+        private final Support support;
+
+        Name(Support support) {
+            this.support = support;
+        }
+
+        String text() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+
+        static Optional<Name> of(String text) {
+            return Stream.of(values()).filter(it -> it.text().equals(text)).findFirst();
+        }
+    }
+
+    /// The rows of `limits`, in the order of the resources.
+    private static final List<String> LIMITS =
+            List.of(
+                    "cpu time",
+                    "file size",
+                    "data size",
+                    "stack size",
+                    "core file size",
+                    "resident set",
+                    "processes",
+                    "open files",
+                    "locked memory",
+                    "address space",
+                    "file locks",
+                    "pending signals",
+                    "msgqueue size",
+                    "nice priority",
+                    "realtime priority",
+                    "realtime timeout");
 
     /// The fields of `stat` after the start time.
     private static final int LATER_FIELDS = 30;
@@ -45,14 +107,47 @@ record ProcessFiles(Kernel kernel) {
         }
         var parts = name.substring(ROOT.length() + 1).split("/", 2);
         var owner =
-                parts[0].equals("self")
+                parts[0].equals("self") || parts[0].equals("thread-self")
                         ? Optional.of(caller)
                         : number(parts[0])
                                 .flatMap(id ->
                                         kernel.processes().all().stream()
                                                 .filter(it -> it.id == id)
                                                 .findFirst());
-        return owner.map(it -> new Entry(it, parts.length > 1 ? parts[1] : ""));
+        return owner.flatMap(it -> withoutThread(it, parts.length > 1 ? parts[1] : ""));
+    }
+
+    /// The directory of a thread stands for that of its process.
+    private static Optional<Entry> withoutThread(GuestProcess process, String rest) {
+        var parts = rest.split("/", 3);
+        if (parts.length == 1 || !parts[0].equals(Name.TASK.text())) {
+            return Optional.of(new Entry(process, rest));
+        }
+        return number(parts[1])
+                .filter(id -> process.threads.stream().anyMatch(it -> it.id == id))
+                .map(_ -> new Entry(process, parts.length > 2 ? parts[2] : ""));
+    }
+
+    static Stream<Feature> features() {
+        return Stream.of(Name.values())
+                .map(it -> Feature.of(ROOT + "/PID/" + it.text(), it.support));
+    }
+
+    /// The name under which a missing file in `/proc` is reported; empty if only its process,
+    /// thread or descriptor does not exist.
+    static Optional<String> generalName(String name) {
+        var parts = name.substring(ROOT.length() + 1).split("/");
+        if (number(parts[0]).isEmpty() && !parts[0].endsWith("self")) {
+            return Optional.of(name);
+        }
+        int first = parts.length > 1 && parts[1].equals(Name.TASK.text()) ? 3 : 1;
+        return first < parts.length && Name.of(parts[first]).isEmpty()
+                ? Optional.of(ROOT + "/PID/" + parts[first])
+                : Optional.empty();
+    }
+
+    static boolean isWritable(Entry entry) {
+        return entry.rest.equals(Name.OOM_SCORE_ADJ.text()) || entry.rest.equals(Name.COMM.text());
     }
 
     private static Optional<Integer> number(String text) {
@@ -74,6 +169,7 @@ record ProcessFiles(Kernel kernel) {
     Optional<String> linkTarget(Entry entry) {
         return switch (entry.rest) {
             case "exe" -> Optional.of(entry.process.executable);
+            case "root" -> Optional.of("/");
             case "cwd" -> Optional.of(entry.process.directory);
             default ->
                     entry.descriptor()
@@ -84,47 +180,104 @@ record ProcessFiles(Kernel kernel) {
 
     Optional<OpenFileDescription> open(Entry entry) {
         var process = entry.process;
-        var name = process.name().substring(0, Math.min(process.name().length(), COMM_LENGTH));
-        var state = process.hasExited() ? "Z" : "S";
-        return Optional.ofNullable(
-                switch (entry.rest) {
-                    case "" -> new GeneratedDirectory(ROOT + "/" + process.id, ENTRIES);
-                    case "fd" ->
-                            new GeneratedDirectory(
-                                    ROOT + "/" + process.id + "/fd",
-                                    IntStream.of(process.descriptors.numbers())
-                                            .mapToObj(Integer::toString)
-                                            .toList());
-                    case "cmdline" -> new GeneratedFile(real(process, "cmdline"));
-                    case "comm" -> new GeneratedFile(name + "\n");
-                    case "maps" -> new GeneratedFile(maps(process));
-                    case "statm" -> new GeneratedFile("0 0 0 0 0 0 0\n");
-                    case "stat" ->
-                            new GeneratedFile(
-                                    "%s (%s) %s %s %s %s%s %s 0 %s%s\n"
-                                            .formatted(
-                                                    process.id,
-                                                    name,
-                                                    state,
-                                                    process.parentId(),
-                                                    process.group,
-                                                    process.session,
-                                                    " 0".repeat(13),
-                                                    process.threads.size(),
-                                                    process.started / TimeCalls.CLOCK_TICK,
-                                                    " 0".repeat(LATER_FIELDS)));
-                    case "status" ->
-                            new GeneratedFile(
-                                    "Name:\t%s\nState:\t%s\nTgid:\t%3$s\nPid:\t%3$s\nPPid:\t%4$s\nUid:%5$s\nGid:%5$s\nThreads:\t%6$s\n"
-                                            .formatted(
-                                                    name,
-                                                    state,
-                                                    process.id,
-                                                    process.parentId(),
-                                                    ("\t" + GuestLauncher.USER).repeat(4),
-                                                    process.threads.size()));
-                    default -> null;
-                });
+        if (entry.rest.isEmpty()) {
+            return Optional.of(directory(process, "", Stream.of(Name.values()).map(Name::text)));
+        }
+        return Name.of(entry.rest)
+                .map(name ->
+                        switch (name) {
+                            case FD ->
+                                    directory(
+                                            process,
+                                            "/fd",
+                                            IntStream.of(process.descriptors.numbers()).boxed());
+                            case TASK ->
+                                    directory(
+                                            process,
+                                            "/task",
+                                            process.threads.stream().map(it -> it.id));
+                            case CMDLINE, ENVIRON -> new GeneratedFile(real(process, name.text()));
+                            case COMM -> new GeneratedFile(command(process) + "\n");
+                            case CGROUP -> new GeneratedFile("0::/\n");
+                            case IO ->
+                                    new GeneratedFile(
+                                            "rchar: 0\n"
+                                                    + "wchar: 0\n"
+                                                    + "syscr: 0\n"
+                                                    + "syscw: 0\n"
+                                                    + "read_bytes: 0\n"
+                                                    + "write_bytes: 0\n"
+                                                    + "cancelled_write_bytes: 0\n");
+                            case LIMITS -> new GeneratedFile(limits(process));
+                            case MAPS -> new GeneratedFile(maps(process));
+                            case MOUNTINFO -> new GeneratedFile(SystemTexts.MOUNT_INFO);
+                            case MOUNTS -> new GeneratedFile(SystemTexts.MOUNTS);
+                            case OOM_SCORE_ADJ -> new GeneratedFile("0\n");
+                            case SMAPS -> new GeneratedFile("");
+                            case STAT -> new GeneratedFile(stat(process));
+                            case STATM -> new GeneratedFile("0 0 0 0 0 0 0\n");
+                            case STATUS -> new GeneratedFile(status(process));
+                            case CWD, EXE, ROOT, NET -> null; // These lead elsewhere.
+                        });
+    }
+
+    private static OpenFileDescription directory(
+            GuestProcess process, String rest, Stream<?> entries) {
+        return new GeneratedDirectory(
+                ROOT + "/" + process.id + rest, entries.map(Object::toString).toList());
+    }
+
+    private static String command(GuestProcess process) {
+        return process.name().substring(0, Math.min(process.name().length(), COMM_LENGTH));
+    }
+
+    private static String state(GuestProcess process) {
+        return process.hasExited() ? "Z" : "S";
+    }
+
+    private static String stat(GuestProcess process) {
+        return "%s (%s) %s %s %s %s%s %s 0 %s%s\n"
+                .formatted(
+                        process.id,
+                        command(process),
+                        state(process),
+                        process.parentId(),
+                        process.group,
+                        process.session,
+                        " 0".repeat(13),
+                        process.threads.size(),
+                        process.started / TimeCalls.CLOCK_TICK,
+                        " 0".repeat(LATER_FIELDS));
+    }
+
+    private static String status(GuestProcess process) {
+        return "Name:\t%s\nState:\t%s\nTgid:\t%3$s\nPid:\t%3$s\nPPid:\t%4$s\nUid:%5$s\nGid:%5$s\nThreads:\t%6$s\n"
+                .formatted(
+                        command(process),
+                        state(process),
+                        process.id,
+                        process.parentId(),
+                        ("\t" + GuestLauncher.USER).repeat(4),
+                        process.threads.size());
+    }
+
+    private static String limits(GuestProcess process) {
+        var row = "%-25s %-20s %-20s %-10s\n";
+        var text = new StringBuilder(row.formatted("Limit", "Soft Limit", "Hard Limit", "Units"));
+        for (var resource : Resource.values()) {
+            var limit = process.limits.get(resource);
+            text.append(
+                    row.formatted(
+                            "Max " + LIMITS.get(resource.number()),
+                            limitText(limit.soft()),
+                            limitText(limit.hard()),
+                            ""));
+        }
+        return text.toString();
+    }
+
+    private static String limitText(long limit) {
+        return limit == ResourceLimits.UNLIMITED ? "unlimited" : Long.toUnsignedString(limit);
     }
 
     private String real(GuestProcess process, String file) {

@@ -1,9 +1,9 @@
 package io.faultline.supervisor;
 
-import io.faultline.jdk.Errno;
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
+import io.faultline.linux.OpenFlags;
 import io.faultline.supervisor.file.Device;
-import io.faultline.supervisor.file.OpenFlags;
-import io.faultline.supervisor.ptrace.ErrnoException;
 import io.faultline.supervisor.ptrace.GuestLauncher;
 import io.faultline.supervisor.ptrace.Tracee;
 
@@ -37,6 +37,7 @@ final class ProcessTable {
 
     private GuestProcess first;
     private int lastId = INIT;
+    private long lastInode = 1;
 
     ProcessTable(Kernel kernel, GuestLauncher launcher) {
         this.kernel = kernel;
@@ -45,7 +46,7 @@ final class ProcessTable {
 
     void startFirst(NativeCommand command) {
         var tracee = launcher.spawn(CallTable.HARMLESS);
-        first = new GuestProcess(++lastId);
+        first = new GuestProcess(++lastId, () -> ++lastInode);
         var thread = register(first, tracee);
         var host = kernel.host();
         first.descriptors.add(Device.reading(OpenFlags.READ_ONLY, _ -> new byte[0]), 0);
@@ -62,7 +63,7 @@ final class ProcessTable {
                                             file.leading().stream(),
                                             command.arguments().stream().skip(1))
                                     .toList();
-            launcher.load(tracee, binary(file), arguments, command.variables());
+            launcher.load(tracee, file.binary(), arguments, command.variables());
             loaded(thread, file);
         } catch (ErrnoException e) {
             host.abort("%s cannot start %s: %s".formatted(host.name(), path, e.getMessage()));
@@ -95,9 +96,10 @@ final class ProcessTable {
     /// As `execve(2)`.
     void execute(GuestThread caller, String path, long arguments, long environment) {
         var file = ExecutableFile.find(kernel, caller.process, path);
+        releaseRobustFutexes(caller.process);
         var thread = endOtherThreads(caller);
         try {
-            launcher.load(thread.tracee, binary(file), file.leading(), arguments, environment);
+            launcher.load(thread.tracee, file.binary(), file.leading(), arguments, environment);
         } catch (ErrnoException e) {
             if (thread == caller) {
                 throw e;
@@ -125,16 +127,15 @@ final class ProcessTable {
         return addThread(process.id, process, process.leader);
     }
 
-    private static GuestLauncher.Binary binary(ExecutableFile file) {
-        return new GuestLauncher.Binary(file.location().real(), file.hasPrivatePath());
-    }
-
     private void loaded(GuestThread thread, ExecutableFile file) {
         var process = thread.process;
         process.executable = file.location().name();
         process.observer = kernel.host().executed(Path.of(file.location().real()));
         process.deleteTimers();
+        process.memory.release();
         process.memory = new AddressSpace();
+        process.faultAction = null;
+        process.waitingLoops.clear();
         process.mapped.clear();
         thread.clearOnExit = 0;
         for (int number : process.descriptors.numbers()) {
@@ -159,6 +160,7 @@ final class ProcessTable {
             end(process, status);
             return;
         }
+        new FutexCalls(kernel).releaseRobust(thread);
         thread.tracee.memory().writeInt(thread.clearOnExit, 0);
         kernel.futexes().wake(process.memory.word(thread.clearOnExit), 1, Futexes.ANY);
         retire(thread);
@@ -172,12 +174,23 @@ final class ProcessTable {
         thread.isGone = true;
         kernel.scheduler().forget(thread);
         kernel.futexes().cancel(thread.call);
+        if (thread.call != null) {
+            thread.call.release();
+        }
+    }
+
+    /// Only another process can wait for them now, so they must be in shared memory.
+    private void releaseRobustFutexes(GuestProcess process) {
+        if (!process.memory.isEmpty()) {
+            process.threads.forEach(new FutexCalls(kernel)::releaseRobust);
+        }
     }
 
     /// Ends a process and notifies its parent.
     ///
     /// @param status as from `waitpid`
     void end(GuestProcess process, int status) {
+        releaseRobustFutexes(process);
         kill(process, status);
         if ((status & SIGNAL_BITS) == 0) {
             process.observer.exited(status >> Byte.SIZE, process == first);
@@ -186,20 +199,31 @@ final class ProcessTable {
         }
         closeFiles(process);
         releaseVforkParent(process);
+        var reaper = process.parent;
+        while (reaper != null && !reaper.isSubreaper) {
+            reaper = reaper.parent;
+        }
         for (var child : children(process)) {
-            child.parent = null;
+            child.parent = reaper;
             if (child.hasExited()) {
-                forget(child);
+                notifyParent(child);
             }
             kernel.signals().send(child, SignalInfo.fromKernel(child.parentDeathSignal));
         }
-        if (process.parent == null) {
-            forget(process);
-        } else {
-            process.parent.exitedChildren++;
-            kernel.signals().send(process.parent, SignalInfo.ofChild(process));
-        }
+        notifyParent(process);
         kernel.scheduler().recheck();
+    }
+
+    /// A parent that ignores `SIGCHLD` gets no zombies.
+    private void notifyParent(GuestProcess child) {
+        var parent = child.parent;
+        if (parent == null || kernel.signals().ignores(parent, SignalDelivery.SIGCHLD)) {
+            forget(child);
+        }
+        if (parent != null) {
+            parent.exitedChildren++;
+            kernel.signals().send(parent, SignalInfo.ofChild(child));
+        }
     }
 
     private void kill(GuestProcess process, int status) {
@@ -219,11 +243,9 @@ final class ProcessTable {
     private void closeFiles(GuestProcess process) {
         process.threads.forEach(this::retire);
         process.threads.clear();
-        if (process.alarm != null) {
-            process.alarm.cancel();
-        }
+        process.intervalTimers.values().forEach(IntervalTimer::cancel);
         process.deleteTimers();
-        process.locked.forEach(node -> node.unlockAll(process));
+        process.memory.release();
         for (int number : process.descriptors.numbers()) {
             process.descriptors.close(number);
         }
@@ -241,6 +263,22 @@ final class ProcessTable {
     /// Removes a process that has exited.
     void forget(GuestProcess process) {
         processes.remove(process.id);
+    }
+
+    int threadCount() {
+        return processes.values().stream().mapToInt(it -> Math.max(1, it.threads.size())).sum();
+    }
+
+    /// A working directory follows a rename of itself or of an ancestor.
+    void renamed(String from, String to, boolean exchanges) {
+        for (var process : processes.values()) {
+            var directory = process.directory + "/";
+            if (directory.startsWith(from + "/")) {
+                process.directory = to + process.directory.substring(from.length());
+            } else if (exchanges && directory.startsWith(to + "/")) {
+                process.directory = from + process.directory.substring(to.length());
+            }
+        }
     }
 
     GuestProcess first() {

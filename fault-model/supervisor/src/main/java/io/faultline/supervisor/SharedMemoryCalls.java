@@ -1,10 +1,12 @@
 package io.faultline.supervisor;
 
-import io.faultline.jdk.Errno;
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
+import io.faultline.linux.abi.Facility;
+import io.faultline.linux.abi.Flag;
 import io.faultline.supervisor.amd64.Abi;
 import io.faultline.supervisor.amd64.SystemCall;
 import io.faultline.supervisor.file.OpenFile;
-import io.faultline.supervisor.ptrace.ErrnoException;
 
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -68,7 +70,7 @@ final class SharedMemoryCalls {
                         call.arg(1),
                         file.size(),
                         MemoryCalls.PROT_READ_WRITE,
-                        MemoryCalls.MAP_SHARED,
+                        Flag.MAP_SHARED.bit(),
                         0));
     }
 
@@ -78,7 +80,7 @@ final class SharedMemoryCalls {
                         .memory
                         .at(call.arg(0))
                         .orElseThrow(() -> new ErrnoException(Errno.EINVAL));
-        call.process.memory.remove(region);
+        call.process.memory.remove(region.start(), region.end());
         return call.thread.tracee.execute(SystemCall.MUNMAP, region.start(), region.length());
     }
 
@@ -98,7 +100,7 @@ final class SharedMemoryCalls {
                             .putLong(SIZE, segment.file.size())
                             .putLong(ATTACHMENTS, attachments));
         } else {
-            throw kernel.unsupported("the shmctl command " + call.intArg(1), Errno.EINVAL);
+            throw kernel.refuse(Facility.OTHER_SHMCTL_COMMANDS);
         }
         return 0;
     }

@@ -1,6 +1,6 @@
 package io.faultline.supervisor;
 
-import io.faultline.jdk.Errno;
+import io.faultline.linux.abi.Facility;
 import io.faultline.supervisor.amd64.SystemCall;
 import io.faultline.supervisor.ptrace.SharedPages;
 import io.faultline.supervisor.ptrace.Tracee;
@@ -17,6 +17,7 @@ final class SignalDelivery {
     static final int SIGPIPE = 13;
     static final int SIGALRM = 14;
     static final int SIGCHLD = 17;
+    static final int SIGXFSZ = 25;
     static final int LAST = 64;
 
     private static final int SIGCONT = 18;
@@ -97,10 +98,25 @@ final class SignalDelivery {
             return false;
         }
         if (number >= Tracee.SIGSTOP && number <= SIGTTOU) {
-            kernel.unsupported("to stop a process with a signal", Errno.EINVAL);
+            kernel.refuse(Facility.JOB_CONTROL);
             return false;
         }
         return true;
+    }
+
+    /// Whether a process has set the action of a signal to `SIG_IGN`.
+    boolean ignores(GuestProcess process, int number) {
+        return (realState(process.threads.getFirst()).ignored & PendingSignals.bit(number)) != 0;
+    }
+
+    boolean hasDefaultAction(GuestThread thread, int number) {
+        var state = realState(thread);
+        return ((state.ignored | state.caught) & PendingSignals.bit(number)) == 0;
+    }
+
+    /// Sends a thread the signal that its own call has caused, such as `SIGPIPE`.
+    void raise(GuestThread thread, int number) {
+        send(thread, new SignalInfo(number, SignalInfo.SI_USER, thread.process.id, 0));
     }
 
     /// Whether a signal would be delivered if the thread returned from its call.
@@ -122,6 +138,9 @@ final class SignalDelivery {
     ///
     /// @return the signal to deliver; 0 for one from outside the simulation
     int arrived(GuestThread thread, int number) {
+        if (number == SIGSEGV) {
+            kernel.faults().delivered(thread.process);
+        }
         if (number == 0 || thread.tracee.signalCode() > 0) {
             return number; // The processor has raised it.
         }

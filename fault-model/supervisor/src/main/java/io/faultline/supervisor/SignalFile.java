@@ -1,9 +1,9 @@
 package io.faultline.supervisor;
 
-import io.faultline.jdk.Errno;
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
+import io.faultline.linux.OpenFlags;
 import io.faultline.supervisor.file.OpenFileDescription;
-import io.faultline.supervisor.file.OpenFlags;
-import io.faultline.supervisor.ptrace.ErrnoException;
 import io.faultline.supervisor.ptrace.Tracee;
 
 /// A simulated `signalfd(2)` descriptor, from which a native guest reads the pending signals of the

@@ -41,7 +41,11 @@ record SignalInfo(int number, int code, int sender, long status) {
 
     /// As `struct signalfd_siginfo`.
     ByteBuffer encodeForSignalfd() {
-        return start().putInt(sender).putInt(GuestLauncher.USER).putInt(40, (int) status);
+        return start().putInt(sender)
+                .putInt(GuestLauncher.USER)
+                .putInt(40, (int) status)
+                .putInt(44, (int) status)
+                .putLong(48, status);
     }
 
     private ByteBuffer start() {

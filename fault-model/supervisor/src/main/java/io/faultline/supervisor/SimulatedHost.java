@@ -1,7 +1,8 @@
 package io.faultline.supervisor;
 
-import io.faultline.jdk.Disk;
-import io.faultline.jdk.Sockets;
+import io.faultline.linux.Disk;
+import io.faultline.linux.Sockets;
+import io.faultline.linux.abi.Feature;
 
 import java.nio.file.Path;
 import java.util.function.Consumer;
@@ -56,10 +57,9 @@ public interface SimulatedHost {
     /// Reports that no thread can run until a message arrives or a timer expires.
     void idle();
 
-    /// Reports that a guest needs something that the supervisor does not simulate.
-    ///
-    /// @param reason completes a sentence that begins with the host's name
-    void unsupported(String reason);
+    /// Reports, once for each boot, that a guest has asked for something that the supervisor does
+    /// not simulate.
+    void refused(Feature feature);
 
     /// Ends the run, by throwing an exception.
     ///

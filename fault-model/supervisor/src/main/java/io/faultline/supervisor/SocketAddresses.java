@@ -1,23 +1,24 @@
 package io.faultline.supervisor;
 
-import io.faultline.jdk.Address;
-import io.faultline.jdk.Errno;
+import io.faultline.linux.Address;
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
+import io.faultline.linux.abi.AddressFamily;
 import io.faultline.supervisor.amd64.Abi;
 import io.faultline.supervisor.file.InetSocket;
-import io.faultline.supervisor.ptrace.ErrnoException;
+import io.faultline.supervisor.ptrace.GuestText;
 
 import java.nio.ByteOrder;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /// Decodes and encodes `struct sockaddr` (IPv4, IPv6, Unix domain and netlink) for the socket calls
 /// of native guests.
 final class SocketAddresses {
     static final short AF_UNSPEC = 0;
-    static final short AF_UNIX = 1;
-    static final short AF_INET = 2;
-    static final short AF_INET6 = 10;
-    static final short AF_NETLINK = 16;
+    private static final short AF_UNIX = (short) AddressFamily.AF_UNIX.number();
+    private static final short AF_INET = (short) AddressFamily.AF_INET.number();
+    private static final short AF_INET6 = (short) AddressFamily.AF_INET6.number();
+    private static final short AF_NETLINK = (short) AddressFamily.AF_NETLINK.number();
 
     private static final int INET_SIZE = 16;
     private static final int INET6_SIZE = 28;
@@ -75,10 +76,7 @@ final class SocketAddresses {
         ErrnoException.failIf(
                 length < Short.BYTES || length > UNIX_SIZE || family(call, address) != AF_UNIX,
                 Errno.EINVAL);
-        var name =
-                new String(
-                        call.memory.read(address + Short.BYTES, length - Short.BYTES),
-                        StandardCharsets.UTF_8);
+        var name = GuestText.decode(call.memory.read(address + Short.BYTES, length - Short.BYTES));
         return name.indexOf(0) > 0 ? name.substring(0, name.indexOf(0)) : name;
     }
 
@@ -87,9 +85,7 @@ final class SocketAddresses {
     }
 
     static byte[] unix(String name) {
-        var bytes =
-                (name.isEmpty() || name.charAt(0) == 0 ? name : name + '\0')
-                        .getBytes(StandardCharsets.UTF_8);
+        var bytes = GuestText.encode(name.isEmpty() || name.charAt(0) == 0 ? name : name + '\0');
         return Abi.struct(Short.BYTES + bytes.length).putShort(AF_UNIX).put(bytes).array();
     }
 

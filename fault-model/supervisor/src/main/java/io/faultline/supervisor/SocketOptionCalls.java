@@ -1,171 +1,233 @@
 package io.faultline.supervisor;
 
-import io.faultline.jdk.Errno;
+import io.faultline.linux.Address;
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
+import io.faultline.linux.TcpInfo;
+import io.faultline.linux.UdpCalls;
+import io.faultline.linux.abi.AddressFamily;
+import io.faultline.linux.abi.SocketOption;
 import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.file.GuestSocket;
 import io.faultline.supervisor.file.InetSocket;
+import io.faultline.supervisor.file.NetlinkSocket;
+import io.faultline.supervisor.file.NetworkInterface;
 import io.faultline.supervisor.file.OpenFileDescription;
+import io.faultline.supervisor.file.SocketType;
 import io.faultline.supervisor.file.UnixSocket;
-import io.faultline.supervisor.ptrace.ErrnoException;
+import io.faultline.supervisor.ptrace.GuestLauncher;
+import io.faultline.supervisor.ptrace.GuestText;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.List;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
 
-/// The simulated kernel's handlers for `getsockopt(2)` and `setsockopt(2)`. An option that the
-/// simulated network does not have fails with `ENOPROTOOPT`, as on a kernel that lacks it, unless
-/// it is known to be safe to ignore.
-final class SocketOptionCalls {
-    private static final int SOL_SOCKET = 1;
-    private static final int SO_TYPE = 3;
-    private static final int SO_ERROR = 4;
-    private static final int SO_LINGER = 13;
-    private static final int SO_RCVTIMEO = 20;
-    private static final int SO_SNDTIMEO = 21;
-    private static final int SO_ACCEPTCONN = 30;
-    private static final int SO_SNDBUF = 7;
-    private static final int SO_RCVBUF = 8;
-    private static final int SO_PROTOCOL = 38;
-    private static final int SO_DOMAIN = 39;
-    private static final int IPPROTO_TCP = 6;
-    private static final int IPPROTO_UDP = 17;
-    private static final int SOL_IPV6 = 41;
-    private static final int IPV6_V6ONLY = 26;
+/// The simulated kernel's handlers for `getsockopt(2)` and `setsockopt(2)`. A socket stores its
+/// integer options itself; this class converts the others.
+record SocketOptionCalls(Kernel kernel) {
+    /// Half of `SOCK_MIN_SNDBUF` and `SOCK_MIN_RCVBUF`. Linux doubles the size that a program sets.
+    private static final int LEAST_SEND_BUFFER = 2304;
 
-    /// Stands for the options of other levels.
-    private static final int OTHER = -1;
+    private static final int LEAST_RECEIVE_BUFFER = 1152;
+    private static final int TCP_INFO_SIZE = 232;
+    private static final int CONGESTION_NAME_SIZE = 16;
+    private static final long MICROSECOND = 1000;
 
-    /// By level and name: `SO_PRIORITY`, `IP_RECVERR`, `TCP_CORK`, `TCP_DEFER_ACCEPT` and
-    /// `TCP_USER_TIMEOUT`. Every Linux has them, so programs such as glibc's resolver give up if
-    /// they fail.
-    private static final Set<List<Integer>> IGNORED =
-            Set.of(
-                    List.of(SOL_SOCKET, 12),
-                    List.of(0, 11),
-                    List.of(6, 3),
-                    List.of(6, 9),
-                    List.of(6, 18));
+    /// The offset of the group's IPv4 address in `struct group_req`.
+    private static final int GROUP_ADDRESS = 12;
 
-    private SocketOptionCalls() {}
-
-    /// How long a call may wait for an event; [InterceptedCall#FOREVER] by default.
-    static long timeout(OpenFileDescription description, int event) {
-        long timeout = description instanceof InetSocket socket ? socket.timeout(event) : 0;
-        return timeout == 0 ? InterceptedCall.FOREVER : timeout;
+    private SocketOption option(InterceptedCall call, GuestSocket socket, int otherLevel) {
+        var option =
+                kernel.lookUp(SocketOption.TABLE, SocketOption.key(call.intArg(1), call.intArg(2)));
+        boolean isInet = socket instanceof InetSocket;
+        boolean applies =
+                switch (option.level) {
+                    case SOCKET -> true;
+                    case IP -> isInet;
+                    case IPV6 -> socket.family() == AddressFamily.AF_INET6;
+                    case TCP -> isInet && socket.socketType() == SocketType.STREAM;
+                    case UDP -> isInet && socket.socketType() == SocketType.DATAGRAM;
+                    case NETLINK -> socket instanceof NetlinkSocket;
+                };
+        ErrnoException.failIf(
+                !applies, socket instanceof UnixSocket ? Errno.EOPNOTSUPP : otherLevel);
+        return option;
     }
 
-    private static int socketOption(InterceptedCall call) {
-        return call.intArg(1) == SOL_SOCKET ? call.intArg(2) : OTHER;
+    private static int event(SocketOption option) {
+        return option == SocketOption.SO_RCVTIMEO
+                ? OpenFileDescription.IN
+                : OpenFileDescription.OUT;
     }
 
-    private static int event(InterceptedCall call) {
-        return call.intArg(2) == SO_RCVTIMEO ? OpenFileDescription.IN : OpenFileDescription.OUT;
-    }
-
-    static long set(InterceptedCall call) {
-        if (!(NetworkCalls.anySocket(call) instanceof InetSocket socket)) {
-            return 0; // Buffer sizes and the like, which a local socket ignores.
-        }
-        if (call.intArg(1) == SOL_IPV6 && socket.isIpv6()) {
-            if (call.intArg(2) == IPV6_V6ONLY) {
-                socket.setIpv6Only(call.memory.readInt(call.arg(3)) != 0);
+    long set(InterceptedCall call) {
+        var socket = NetworkCalls.anySocket(call);
+        var option = option(call, socket, Errno.ENOPROTOOPT);
+        switch (option.type()) {
+            case READ_ONLY -> throw new ErrnoException(Errno.ENOPROTOOPT);
+            case STRUCTURE -> setStructure(call, socket, option);
+            case FLAG, INTEGER -> {
+                int value = integer(call, option);
+                if (option.support().fails() && value != option.initial()) {
+                    throw kernel.refuse(option);
+                }
+                socket.setOption(option, value);
             }
-            return 0; // The others concern IPv6 packets, of which there are none.
         }
-        if (IGNORED.contains(List.of(call.intArg(1), call.intArg(2)))) {
-            return 0;
-        }
-        long value = call.arg(3);
-        return switch (socketOption(call)) {
-            case SO_RCVTIMEO, SO_SNDTIMEO -> {
-                socket.setTimeout(event(call), call.timeval(value));
-                yield 0;
-            }
-            case SO_LINGER ->
-                    socket.calls()
-                            .setOption(
-                                    SOL_SOCKET,
-                                    SO_LINGER,
-                                    call.memory.readInt(value) == 0
-                                            ? -1
-                                            : call.memory.readInt(value + Integer.BYTES));
-            default ->
-                    socket.calls()
-                            .setOption(
-                                    call.intArg(1),
-                                    call.intArg(2),
-                                    call.intArg(4) < Integer.BYTES
-                                            ? call.memory.read(value, 1)[0]
-                                            : call.memory.readInt(value));
-        };
-    }
-
-    static long get(InterceptedCall call) {
-        var description = NetworkCalls.anySocket(call);
-        var value =
-                description instanceof InetSocket socket
-                        ? value(call, socket)
-                        : localValue(call, description);
-        call.memory.write(
-                call.arg(3),
-                Arrays.copyOf(
-                        value, Math.clamp(call.memory.readInt(call.arg(4)), 0, value.length)));
-        call.memory.writeInt(call.arg(4), value.length);
         return 0;
     }
 
-    private static byte[] localValue(InterceptedCall call, OpenFileDescription description) {
-        if (!(description instanceof UnixSocket socket)) {
-            throw new ErrnoException(Errno.ENOPROTOOPT);
+    /// The value as the socket stores it. Options of IP may be a single byte.
+    private static int integer(InterceptedCall call, SocketOption option) {
+        if (option.level == SocketOption.Level.IP
+                && call.intArg(4) > 0
+                && call.intArg(4) < Integer.BYTES) {
+            return Byte.toUnsignedInt(call.memory.read(call.arg(3), 1)[0]);
         }
-        return switch (socketOption(call)) {
+        if (option == SocketOption.SO_LINGER) {
+            var linger = argument(call, 2 * Integer.BYTES);
+            return linger.getInt() == 0 ? -1 : linger.getInt() & Integer.MAX_VALUE;
+        }
+        int value = argument(call, Integer.BYTES).getInt();
+        if (option == SocketOption.SO_SNDBUF || option == SocketOption.SO_RCVBUF) {
+            return value < 0
+                    ? Integer.MAX_VALUE
+                    : Math.max(
+                            value,
+                            option == SocketOption.SO_SNDBUF
+                                    ? LEAST_SEND_BUFFER
+                                    : LEAST_RECEIVE_BUFFER);
+        }
+        return value;
+    }
+
+    private static ByteBuffer argument(InterceptedCall call, int size) {
+        ErrnoException.failIf(call.intArg(4) < size, Errno.EINVAL);
+        return call.memory.struct(call.arg(3), size);
+    }
+
+    private void setStructure(InterceptedCall call, GuestSocket socket, SocketOption option) {
+        switch (option) {
+            case SO_RCVTIMEO, SO_SNDTIMEO -> {
+                long micros = argument(call, 2 * Long.BYTES).getLong(Long.BYTES);
+                ErrnoException.failIf(
+                        micros < 0 || micros >= GuestClock.SECOND / MICROSECOND, Errno.EDOM);
+                long timeout = call.timeval(call.arg(3));
+                socket.setTimeout(event(option), timeout == InterceptedCall.FOREVER ? 0 : timeout);
+            }
+            case IP_ADD_MEMBERSHIP, IP_DROP_MEMBERSHIP ->
+                    join(
+                            socket,
+                            argument(call, Long.BYTES).getInt(),
+                            option == SocketOption.IP_ADD_MEMBERSHIP);
+            case MCAST_JOIN_GROUP, MCAST_LEAVE_GROUP ->
+                    join(
+                            socket,
+                            argument(call, 2 * Long.BYTES).getInt(GROUP_ADDRESS),
+                            option == SocketOption.MCAST_JOIN_GROUP);
+            case TCP_CONGESTION -> argument(call, 1);
+            case IP_OPTIONS -> ErrnoException.failIf(call.intArg(4) != 0, Errno.EINVAL);
+            default -> throw kernel.refuse(option);
+        }
+    }
+
+    /// @param group in network byte order
+    private static void join(GuestSocket socket, int group, boolean joins) {
+        int address = Integer.reverseBytes(group);
+        if (!(((InetSocket) socket).calls() instanceof UdpCalls udp)
+                || !Address.isMulticast(address)) {
+            throw new ErrnoException(Errno.EINVAL);
+        }
+        ErrnoException.check(udp.join(address, joins));
+    }
+
+    long get(InterceptedCall call) {
+        var socket = NetworkCalls.anySocket(call);
+        var option = option(call, socket, Errno.EOPNOTSUPP);
+        var value =
+                switch (option.type()) {
+                    case FLAG, INTEGER -> stored(socket, option);
+                    case READ_ONLY, STRUCTURE -> derived(socket, option);
+                };
+        int room = call.memory.readInt(call.arg(4));
+        ErrnoException.failIf(room < 0, Errno.EINVAL);
+        call.memory.write(call.arg(3), Arrays.copyOf(value, Math.min(room, value.length)));
+        call.memory.writeInt(call.arg(4), Math.min(room, value.length));
+        return 0;
+    }
+
+    private static byte[] stored(GuestSocket socket, SocketOption option) {
+        int value = socket.option(option);
+        if (option == SocketOption.SO_LINGER) {
+            return integers(value < 0 ? 0 : 1, Math.max(0, value));
+        }
+        if (option == SocketOption.TCP_MAXSEG) {
+            return integers(((InetSocket) socket).tcp().info().segmentSize());
+        }
+        return integers(
+                option == SocketOption.SO_SNDBUF || option == SocketOption.SO_RCVBUF
+                        ? 2 * value
+                        : value);
+    }
+
+    private byte[] derived(GuestSocket socket, SocketOption option) {
+        return switch (option) {
             case SO_TYPE -> integers(socket.socketType().code);
-            case SO_DOMAIN -> integers(SocketAddresses.AF_UNIX);
+            case SO_DOMAIN -> integers(socket.family().number());
+            case SO_PROTOCOL ->
+                    integers(
+                            socket instanceof InetSocket inet
+                                    ? (inet.isStream()
+                                                    ? SocketOption.Level.TCP
+                                                    : SocketOption.Level.UDP)
+                                            .number
+                                    : 0);
             case SO_ACCEPTCONN -> integers(socket.isListening() ? 1 : 0);
-            case SO_SNDBUF, SO_RCVBUF -> integers(UnixSocket.CAPACITY);
-            case SO_PROTOCOL -> integers(0);
-            case SO_ERROR -> integers(0);
-            default -> throw new ErrnoException(Errno.ENOPROTOOPT);
+            case SO_ERROR -> integers(socket.takeError());
+            case SO_SNDLOWAT -> integers(1);
+            case SO_INCOMING_NAPI_ID -> integers(0);
+            case SO_PEERCRED ->
+                    socket instanceof UnixSocket unix && unix.peerProcess() != 0
+                            ? integers(unix.peerProcess(), GuestLauncher.USER, GuestLauncher.USER)
+                            : integers(0, -1, -1);
+            case SO_RCVTIMEO, SO_SNDTIMEO -> {
+                long timeout = socket.timeout(event(option));
+                yield Abi.struct(2 * Long.BYTES)
+                        .putLong(timeout / GuestClock.SECOND)
+                        .putLong(timeout % GuestClock.SECOND / MICROSECOND)
+                        .array();
+            }
+            case IP_MTU -> {
+                var peer =
+                        ((InetSocket) socket)
+                                .peer()
+                                .orElseThrow(() -> new ErrnoException(Errno.ENOTCONN));
+                yield integers(
+                        NetworkInterface.towards(peer.host(), kernel.host().sockets().address())
+                                .mtu());
+            }
+            case IP_OPTIONS -> new byte[0];
+            case TCP_INFO -> encode(((InetSocket) socket).tcp().info());
+            case TCP_CONGESTION -> Arrays.copyOf(GuestText.encode("reno"), CONGESTION_NAME_SIZE);
+            case IP_ADD_MEMBERSHIP, IP_DROP_MEMBERSHIP, MCAST_JOIN_GROUP, MCAST_LEAVE_GROUP ->
+                    throw new ErrnoException(Errno.ENOPROTOOPT);
+            default -> throw kernel.refuse(option);
         };
     }
 
-    private static byte[] value(InterceptedCall call, InetSocket socket) {
-        if (call.intArg(1) == SOL_IPV6 && call.intArg(2) == IPV6_V6ONLY && socket.isIpv6()) {
-            return integers(socket.isIpv6Only() ? 1 : 0);
-        }
-        if (IGNORED.contains(List.of(call.intArg(1), call.intArg(2)))) {
-            return integers(0);
-        }
-        return switch (socketOption(call)) {
-            case SO_DOMAIN ->
-                    integers(socket.isIpv6() ? SocketAddresses.AF_INET6 : SocketAddresses.AF_INET);
-            case SO_PROTOCOL -> integers(socket.isStream() ? IPPROTO_TCP : IPPROTO_UDP);
-            case SO_TYPE ->
-                    integers(
-                            socket.isStream() ? NetworkCalls.SOCK_STREAM : NetworkCalls.SOCK_DGRAM);
-            case SO_ACCEPTCONN -> integers(socket.isListening() ? 1 : 0);
-            case SO_ERROR ->
-                    integers(
-                            socket.isStream() && (socket.ready() & OpenFileDescription.ERROR) != 0
-                                    ? -socket.tcp().connected()
-                                    : 0);
-            case SO_RCVTIMEO, SO_SNDTIMEO -> {
-                long micros = TimeUnit.NANOSECONDS.toMicros(socket.timeout(event(call)));
-                yield Abi.struct(2 * Long.BYTES)
-                        .putLong(micros / 1_000_000)
-                        .putLong(micros % 1_000_000)
-                        .array();
-            }
-            case SO_LINGER -> {
-                int seconds = socket.calls().option(SOL_SOCKET, SO_LINGER);
-                yield integers(seconds < 0 ? 0 : 1, Math.max(0, seconds));
-            }
-            default ->
-                    integers(
-                            (int)
-                                    ErrnoException.check(
-                                            socket.calls().option(call.intArg(1), call.intArg(2))));
-        };
+    /// As `struct tcp_info`.
+    private static byte[] encode(TcpInfo info) {
+        return Abi.struct(TCP_INFO_SIZE)
+                .put(0, (byte) info.state().number())
+                .put(2, (byte) info.retransmissions()) // tcpi_retransmits
+                .put(4, (byte) info.retransmissions()) // tcpi_backoff
+                .putInt(8, (int) (info.timeout() / MICROSECOND))
+                .putInt(16, info.segmentSize()) // tcpi_snd_mss
+                .putInt(20, info.segmentSize()) // tcpi_rcv_mss
+                .putInt(24, info.segmentsInFlight()) // tcpi_unacked
+                .putInt(68, (int) (info.roundTrip() / MICROSECOND))
+                .putInt(80, (int) (info.congestionWindow() / info.segmentSize()))
+                .putInt(144, (int) info.unsent())
+                .array();
     }
 
     private static byte[] integers(int... values) {

@@ -6,14 +6,16 @@ import io.faultline.supervisor.ptrace.Tracee;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 
 /// Detects native guest threads that busy-wait without making a system call. While a thread runs
 /// its own code, other threads and virtual time are paused, so a loop that waits for them would
 /// never end.
 ///
 /// A thread that computes for long is interrupted and examined by a [SpinProbe]. If that finds no
-/// cycle before the limit, the process is killed. Both thresholds are in CPU time, so the load on
-/// the machine makes no difference.
+/// cycle before the limit, the thread may be in a loop that counts while it waits, so it gives way
+/// once. Otherwise the process is killed. Both thresholds are in CPU time, so the load on the
+/// machine makes no difference.
 final class SpinDetector {
     /// Linux counts in ticks of 10 ms, so this is the least that proves that the thread has run.
     private static final Duration FIRST_PROBE = Duration.ofMillis(20);
@@ -28,6 +30,7 @@ final class SpinDetector {
     private Duration usedBefore = Duration.ZERO;
     private Duration nextProbe = FIRST_PROBE;
     private boolean isStopRequested;
+    private boolean isAtLimit;
     private boolean hasKilled;
 
     SpinDetector(Duration limit) {
@@ -42,12 +45,13 @@ final class SpinDetector {
         var tracee = thread.tracee;
         synchronized (this) {
             runs++;
+            isAtLimit = false;
         }
         boolean probes = thread.spins > 0 && signal == 0;
         for (int pending = signal; ; pending = 0) {
             if (probes) {
                 var probe = new SpinProbe(tracee);
-                if (probe.findCycle()) {
+                if (waits(thread, probe)) {
                     return Optional.empty();
                 }
                 if (probe.stop().isPresent()) {
@@ -64,6 +68,35 @@ final class SpinDetector {
                 return Optional.of(stop);
             }
         }
+    }
+
+    private boolean waits(GuestThread thread, SpinProbe probe) {
+        if (!thread.countingLoop.isEmpty()) {
+            return probe.staysIn(thread.countingLoop);
+        }
+        if (probe.findCycle()) {
+            return true;
+        }
+        thread.countingLoop =
+                thread.process.waitingLoops.stream()
+                        .filter(probe::staysIn)
+                        .findFirst()
+                        .orElseGet(() -> isAtLimit() ? probe.findLoop() : Set.of());
+        return !thread.countingLoop.isEmpty();
+    }
+
+    /// A thread makes a system call. If it had given way in a loop with a counter, that loop has
+    /// proved to wait, and will give way at its first probe from now on.
+    static void leftLoop(GuestThread thread) {
+        if (!thread.countingLoop.isEmpty()
+                && !thread.process.waitingLoops.contains(thread.countingLoop)) {
+            thread.process.waitingLoops.add(thread.countingLoop);
+        }
+        thread.countingLoop = Set.of();
+    }
+
+    private synchronized boolean isAtLimit() {
+        return isAtLimit;
     }
 
     /// @return whether a stop was requested since the last call
@@ -89,11 +122,13 @@ final class SpinDetector {
             nextProbe = FIRST_PROBE;
         }
         var used = total.minus(usedBefore);
-        if (used.compareTo(limit) > 0) {
+        boolean isOver = used.compareTo(limit) > 0;
+        if (isAtLimit && used.compareTo(nextProbe) >= 0) {
             hasKilled = true;
             process.destroyForcibly();
-        } else if (used.compareTo(nextProbe) >= 0) {
-            nextProbe = used.multipliedBy(2);
+        } else if (!isAtLimit && (isOver || used.compareTo(nextProbe) >= 0)) {
+            isAtLimit = isOver;
+            nextProbe = isOver ? used.plus(FIRST_PROBE) : used.multipliedBy(2);
             isStopRequested = true;
             running.tracee.requestStop();
         }

@@ -1,14 +1,15 @@
 package io.faultline.supervisor;
 
+import io.faultline.linux.ErrnoException;
 import io.faultline.supervisor.amd64.Abi;
 import io.faultline.supervisor.file.HostFiles;
-import io.faultline.supervisor.ptrace.ErrnoException;
 import io.faultline.supervisor.ptrace.GuestLauncher;
 import io.faultline.supervisor.ptrace.ProcessorAffinity;
 import io.faultline.supervisor.ptrace.RealSystem;
 import io.faultline.supervisor.ptrace.SharedPages;
 import io.faultline.supervisor.ptrace.TracerThread;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -101,6 +102,11 @@ public final class Supervisor {
     public void clockChanged() {
         if (!isClosed) {
             kernel.scheduler().recheckRealtimeDeadlines();
+            var timers = kernel.clock().realtimeTimers();
+            if (!timers.isEmpty()) {
+                kernel.scheduler()
+                        .after(0, () -> List.copyOf(timers).forEach(IntervalTimer::clockWasSet));
+            }
         }
     }
 

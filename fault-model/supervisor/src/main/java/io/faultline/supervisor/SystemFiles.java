@@ -1,20 +1,27 @@
 package io.faultline.supervisor;
 
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
+import io.faultline.linux.OpenFlags;
+import io.faultline.linux.abi.Facility;
+import io.faultline.linux.abi.Feature;
+import io.faultline.linux.abi.Support;
 import io.faultline.supervisor.file.Device;
 import io.faultline.supervisor.file.GeneratedDirectory;
 import io.faultline.supervisor.file.GeneratedFile;
+import io.faultline.supervisor.file.MountTable.Location;
 import io.faultline.supervisor.file.OpenFileDescription;
-import io.faultline.supervisor.file.OpenFlags;
-import io.faultline.supervisor.ptrace.GuestLauncher;
 
-import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/// Provides a simulated host's devices (such as `/dev/null` and `/dev/urandom`) and generates the
-/// files in `/proc`, `/sys` and `/etc` that native programs commonly read.
+/// Provides a simulated host's devices (such as `/dev/null` and `/dev/urandom`) and its generated
+/// files in `/proc`, `/sys` and `/etc`.
 final class SystemFiles {
     private static final String SELF = "/proc/self/";
     private static final String DESCRIPTORS = SELF + "fd/";
@@ -27,42 +34,59 @@ final class SystemFiles {
                     "/dev/stderr",
                     DESCRIPTORS + 2);
 
+    private static final Feature OTHER_SYS =
+            Feature.of(
+                    "/sys/FILE",
+                    Support.fallback(
+                            Errno.ENOENT,
+                            "defaults, as in a sandbox without sysfs; any other file"));
+    private static final Feature OTHER_PROC =
+            Feature.of("/proc/FILE", Support.optional(Errno.ENOENT).because("any other file"));
+
+    /// The names that Linux itself has only with some hardware or modules, which programs probe.
+    private static final List<String> ABSENT =
+            List.of(
+                    "/proc/device-tree",
+                    "/proc/xen",
+                    "/proc/vz",
+                    "/proc/bc",
+                    "/proc/sysinfo",
+                    "/proc/config.gz",
+                    "/proc/version_signature",
+                    "/proc/net/psched");
+
+    private static final NavigableMap<String, SystemFile> FILES =
+            new TreeMap<>(
+                    Stream.of(SystemFile.values())
+                            .collect(Collectors.toMap(it -> it.feature.name(), it -> it)));
+
     private final Kernel kernel;
     private final ProcessFiles processes;
-    private final Map<String, String> fixed = new HashMap<>(); // never iterated
+    private final Map<String, String> defaults;
+    private String bootId;
 
+    /// @param defaults the text of further files, by absolute name
     SystemFiles(Kernel kernel, Map<String, String> defaults) {
         this.kernel = kernel;
         this.processes = new ProcessFiles(kernel);
-        var processors = "0-" + (MachineCalls.PROCESSORS - 1) + "\n";
-        long kilobytes = MachineCalls.MEMORY >> 10;
-        fixed.put(
-                "/etc/passwd",
-                "root:x:0:0::/root:/bin/sh\nservice:x:%1$s:%1$s::/:/bin/sh\n"
-                        .formatted(GuestLauncher.USER));
-        fixed.put("/etc/group", "root:x:0:\nservice:x:" + GuestLauncher.USER + ":\n");
-        fixed.put("/etc/nsswitch.conf", "passwd: files\ngroup: files\nhosts: files dns\n");
-        fixed.put("/etc/hostname", kernel.host().name() + "\n");
-        fixed.put(
-                "/proc/cpuinfo",
-                IntStream.range(0, MachineCalls.PROCESSORS)
-                        .mapToObj(SystemFiles::processor)
-                        .collect(Collectors.joining()));
-        fixed.put(
-                "/proc/meminfo",
-                "MemTotal: %1$s kB\nMemFree: %2$s kB\nMemAvailable: %2$s kB\n"
-                        .formatted(kilobytes, kilobytes / 2));
-        fixed.put("/proc/sys/kernel/osrelease", MachineCalls.RELEASE + "\n");
-        fixed.put("/proc/sys/net/core/somaxconn", "4096\n");
-        fixed.put("/proc/sys/vm/overcommit_memory", "1\n");
-        fixed.put("/sys/devices/system/cpu/online", processors);
-        fixed.put("/sys/devices/system/cpu/possible", processors);
-        fixed.putAll(defaults);
+        this.defaults = defaults;
     }
 
-    private static String processor(int number) {
-        return "processor\t: %1$s\nmodel name\t: Simulated processor\ncpu MHz\t\t: 1000.000\nphysical id\t: 0\ncore id\t\t: %1$s\n\n"
-                .formatted(number);
+    /// All files, for the reference page.
+    static List<Feature> features() {
+        return Stream.of(
+                        FILES.values().stream().map(it -> it.feature),
+                        ProcessFiles.features(),
+                        Stream.of(OTHER_PROC, OTHER_SYS))
+                .<Feature>flatMap(it -> it)
+                .toList();
+    }
+
+    String bootId() {
+        if (bootId == null) {
+            bootId = SystemTexts.randomUuid(kernel);
+        }
+        return bootId;
     }
 
     private Optional<ProcessFiles.Entry> entry(GuestProcess process, String name) {
@@ -73,14 +97,26 @@ final class SystemFiles {
                         : ALIASES.getOrDefault(name, name));
     }
 
-    /// The file to which a link in `/proc` points.
-    Optional<String> linkTarget(GuestProcess process, String name) {
-        return entry(process, name).flatMap(processes::linkTarget);
+    /// The description that a name such as `/proc/self/fd/3` stands for.
+    Optional<OpenFileDescription> descriptor(GuestProcess process, String name) {
+        return entry(process, name).flatMap(ProcessFiles.Entry::descriptor);
     }
 
-    /// The target of a link in `/proc`; any other path unchanged.
+    /// What `readlink` returns for a link in `/proc`.
+    Optional<String> linkText(GuestProcess process, String name) {
+        if (name.equals("/proc/self")) {
+            return Optional.of(Integer.toString(process.id));
+        }
+        return entry(process, name)
+                .flatMap(it ->
+                        processes
+                                .linkTarget(it)
+                                .or(() -> it.descriptor().map(OpenFileDescription::linkText)));
+    }
+
+    /// The file to which a link in `/proc` points; any other path unchanged.
     String followLink(GuestProcess process, String path) {
-        return linkTarget(process, path).orElse(path);
+        return entry(process, path).flatMap(processes::linkTarget).orElse(path);
     }
 
     /// Empty if the name is not that of a device or generated file.
@@ -89,46 +125,79 @@ final class SystemFiles {
             case "/dev/null" -> Optional.of(Device.reading(flags, _ -> new byte[0]));
             case NativeCommand.SDK_OUTPUT ->
                     Optional.of(Device.log(flags, kernel.host().openSdkOutput()));
-            case "/dev/zero" -> Optional.of(Device.reading(flags, byte[]::new));
+            case "/dev/zero" -> Optional.of(Device.zero(flags));
+            case "/dev/full" -> Optional.of(Device.full(flags));
             case "/dev/random", "/dev/urandom" ->
                     Optional.of(Device.reading(flags, kernel::randomBytes));
             default ->
-                    entry(process, name)
-                            .flatMap(ProcessFiles.Entry::descriptor)
+                    descriptor(process, name)
                             .or(() ->
-                                    generated(process, name)
-                                            .filter(_ ->
-                                                    (flags & OpenFlags.ACCESS_MODE)
-                                                            == OpenFlags.READ_ONLY));
+                                    (flags & OpenFlags.ACCESS_MODE) == OpenFlags.READ_ONLY
+                                            ? generated(process, name)
+                                            : entry(process, name)
+                                                    .filter(ProcessFiles::isWritable)
+                                                    .map(_ ->
+                                                            Device.reading(
+                                                                    flags, _ -> new byte[0])));
         };
     }
 
     private Optional<OpenFileDescription> generated(GuestProcess process, String name) {
-        return switch (name) {
-            case ProcessFiles.ROOT ->
-                    Optional.of(new GeneratedDirectory(name, processes.processes()));
-            case "/proc/stat" -> Optional.of(new GeneratedFile(statistics()));
-            case "/proc/uptime" ->
-                    Optional.of(
-                            new GeneratedFile(
-                                    kernel.clock().monotonic() / GuestClock.SECOND + ".00 0.00\n"));
-            default ->
-                    entry(process, name)
-                            .flatMap(processes::open)
-                            .or(() -> Optional.ofNullable(fixed.get(name)).map(GeneratedFile::new));
-        };
+        if (defaults.containsKey(name) || FILES.containsKey(name)) {
+            return Optional.of(
+                    new GeneratedFile(
+                            defaults.containsKey(name)
+                                    ? defaults.get(name)
+                                    : FILES.get(name).text.apply(kernel)));
+        }
+        if (!isVirtual(name)) {
+            return entry(process, name).flatMap(processes::open);
+        }
+        var entry = entry(process, name);
+        if (entry.isPresent()) {
+            var rest = entry.get().rest();
+            return (rest + "/").startsWith("net/")
+                    ? generated(process, ProcessFiles.ROOT + "/" + rest)
+                    : processes.open(entry.get());
+        }
+        var children =
+                Stream.concat(
+                                name.equals(ProcessFiles.ROOT)
+                                        ? processes.processes().stream()
+                                        : Stream.empty(),
+                                FILES.subMap(name + '/', name + (char) ('/' + 1)).keySet().stream()
+                                        .map(it -> it.substring(name.length() + 1).split("/")[0])
+                                        .distinct())
+                        .toList();
+        // Tools would count the processors by the entries of an incomplete directory in /sys.
+        return children.isEmpty() || name.startsWith("/sys")
+                ? Optional.empty()
+                : Optional.of(new GeneratedDirectory(name, children));
     }
 
-    private String statistics() {
-        var idle = " 0".repeat(10) + "\n";
-        return "cpu "
-                + idle
-                + IntStream.range(0, MachineCalls.PROCESSORS)
-                        .mapToObj(it -> "cpu" + it + idle)
-                        .collect(Collectors.joining())
-                + "btime "
-                + Math.floorDiv(
-                        kernel.clock().realtime() - kernel.clock().monotonic(), GuestClock.SECOND)
-                + "\n";
+    private static boolean isVirtual(String name) {
+        return (name + "/").startsWith("/proc/") || (name + "/").startsWith("/sys/");
+    }
+
+    /// Fails the opening of a device or a file in `/proc` or `/sys` that [#open] has not found, and
+    /// reports it if Linux would have it.
+    void refuseIfUnlisted(GuestProcess process, Location location) {
+        var name = location.name();
+        if (name.equals("/dev/ptmx")) {
+            throw kernel.refuse(Facility.PSEUDO_TERMINALS);
+        }
+        ErrnoException.failIf(name.equals("/dev/tty"), Errno.ENXIO);
+        if (!isVirtual(name) || kernel.files().exists(location)) {
+            return;
+        }
+        ErrnoException.failIf(generated(process, name).isPresent(), Errno.EACCES);
+        if (name.startsWith("/sys")) {
+            throw kernel.refuse(OTHER_SYS);
+        }
+        var general =
+                ProcessFiles.generalName(name)
+                        .filter(_ -> ABSENT.stream().noneMatch(name::startsWith));
+        throw general.map(it -> kernel.refuse(Feature.of(it, OTHER_PROC.support())))
+                .orElseGet(() -> new ErrnoException(Errno.ENOENT));
     }
 }

@@ -1,20 +1,26 @@
 package io.faultline.supervisor;
 
-import io.faultline.jdk.Errno;
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
+import io.faultline.linux.abi.Flag;
 import io.faultline.supervisor.GuestClock.Deadline;
-import io.faultline.supervisor.file.EventCounter;
 
-/// The simulated kernel's handlers for clocks, sleeps and timers, such as `clock_gettime`,
-/// `nanosleep`, `alarm` and `timerfd_create`. All use virtual time.
+import java.util.Optional;
+
+/// The simulated kernel's handlers for clocks and sleeps, such as `clock_gettime` and `nanosleep`.
+/// All use virtual time.
 record TimeCalls(Kernel kernel) {
     private static final int CLOCK_REALTIME = 0;
     private static final int CLOCK_PROCESS_CPUTIME_ID = 2;
     private static final int CLOCK_THREAD_CPUTIME_ID = 3;
     private static final int CLOCK_REALTIME_COARSE = 5;
     private static final int CLOCK_TAI = 11;
-    private static final int TIMER_ABSTIME = 1;
-    private static final int RUSAGE_SIZE = 144;
-    private static final int TIME_SIZE = 16;
+    private static final int PER_THREAD = 4;
+    private static final int RUSAGE_CHILDREN = -1;
+    private static final int RUSAGE_THREAD = 1;
+    private static final int TIMEX_SIZE = 208;
+    private static final int TIMEX_TIME = 72;
+    static final int RUSAGE_SIZE = 144;
     static final long CLOCK_TICK = 10_000_000;
 
     /// How long a thread sleeps in `sched_yield`, and when it polls the clock.
@@ -22,34 +28,24 @@ record TimeCalls(Kernel kernel) {
 
     private static final long SPIN = 1_000_000;
 
-    /// A `timerfd_create(2)` descriptor.
-    private static final class TimerFile extends EventCounter {
-        private final IntervalTimer timer;
-        private final boolean followsRealtime;
-
-        TimerFile(Kernel kernel, boolean isRealtime, int flags) {
-            super(0, false, flags, kernel.scheduler()::recheck);
-            followsRealtime = isRealtime;
-            timer = new IntervalTimer(kernel, this::add);
+    /// The time that a clock counts; empty unless it is a CPU-time clock. A negative id is one from
+    /// `clock_getcpuclockid` or `pthread_getcpuclockid`.
+    Optional<ProcessorTime> processorTime(InterceptedCall call, int clock) {
+        ErrnoException.failIf(clock > CLOCK_TAI, Errno.EINVAL);
+        int id = clock < 0 ? ~(clock >> 3) : 0;
+        if (clock == CLOCK_THREAD_CPUTIME_ID || clock < 0 && (clock & PER_THREAD) != 0) {
+            return Optional.of(
+                    id == 0
+                            ? call.thread.cpu
+                            : call.process.threads.stream()
+                                    .filter(it -> it.id == id)
+                                    .findFirst()
+                                    .orElseThrow(() -> new ErrnoException(Errno.EINVAL))
+                                    .cpu);
         }
-
-        Deadline at(long time) {
-            return new Deadline(followsRealtime, time);
-        }
-
-        @Override
-        public int ready() {
-            return super.ready() & IN;
-        }
-
-        @Override
-        protected void closed() {
-            timer.cancel();
-        }
-    }
-
-    static boolean isProcessorTime(int clock) {
-        return clock < 0 || clock == CLOCK_PROCESS_CPUTIME_ID || clock == CLOCK_THREAD_CPUTIME_ID;
+        return clock == CLOCK_PROCESS_CPUTIME_ID || clock < 0
+                ? Optional.of(kernel.processes().get(call.process, id).cpu)
+                : Optional.empty();
     }
 
     static boolean isRealtime(int clock) {
@@ -58,19 +54,19 @@ record TimeCalls(Kernel kernel) {
 
     long clockGettime(InterceptedCall call) {
         int clock = call.intArg(0);
-        long time = kernel.clock().monotonic();
-        if (isRealtime(clock)) {
-            time = kernel.clock().realtime();
-        } else if (clock == CLOCK_THREAD_CPUTIME_ID || clock < 0) {
-            time = call.thread.cpuNanos;
-        } else if (clock == CLOCK_PROCESS_CPUTIME_ID) {
-            time = call.process.cpuNanos;
-        }
+        long time =
+                processorTime(call, clock)
+                        .map(ProcessorTime::nanos)
+                        .orElse(
+                                isRealtime(clock)
+                                        ? kernel.clock().realtime()
+                                        : kernel.clock().monotonic());
         call.writeTimespec(call.arg(1), time);
         return 0;
     }
 
     long clockGetres(InterceptedCall call) {
+        processorTime(call, call.intArg(0));
         call.writeTimespec(call.arg(1), 1);
         return 0;
     }
@@ -88,13 +84,15 @@ record TimeCalls(Kernel kernel) {
     }
 
     long times(InterceptedCall call) {
-        call.memory.writeLongs(call.arg(0), call.process.cpuNanos / CLOCK_TICK, 0, 0, 0);
+        call.memory.writeLongs(call.arg(0), call.process.cpu.nanos() / CLOCK_TICK, 0, 0, 0);
         return kernel.clock().monotonic() / CLOCK_TICK;
     }
 
     long getrusage(InterceptedCall call) {
+        ErrnoException.failIf(
+                call.intArg(0) < RUSAGE_CHILDREN || call.intArg(0) > RUSAGE_THREAD, Errno.EINVAL);
         call.memory.write(call.arg(1), new byte[RUSAGE_SIZE]);
-        call.writeTimeval(call.arg(1), call.intArg(0) < 0 ? 0 : call.process.cpuNanos);
+        call.writeTimeval(call.arg(1), call.intArg(0) < 0 ? 0 : call.process.cpu.nanos());
         return 0;
     }
 
@@ -103,8 +101,9 @@ record TimeCalls(Kernel kernel) {
     }
 
     long clockNanosleep(InterceptedCall call) {
+        ErrnoException.failIf(processorTime(call, call.intArg(0)).isPresent(), Errno.EINVAL);
         long time = call.timespec(call.arg(2));
-        return call.hasFlag(1, TIMER_ABSTIME)
+        return Flag.TIMER_ABSTIME.isIn(call.arg(1))
                 ? sleep(call.until(new Deadline(isRealtime(call.intArg(0)), time)), 0)
                 : sleep(call.timeout(time), call.arg(3));
     }
@@ -120,64 +119,17 @@ record TimeCalls(Kernel kernel) {
     }
 
     long clockSpin(InterceptedCall call) {
+        if (!call.isRetry()) {
+            call.thread.charge(SPIN);
+        }
         return call.timeout(SPIN).await(null, InterceptedCall.OnSignal.WAIT);
     }
 
-    private IntervalTimer alarmOf(GuestProcess process) {
-        if (process.alarm == null) {
-            process.alarm =
-                    new IntervalTimer(
-                            kernel,
-                            _ ->
-                                    kernel.signals()
-                                            .send(
-                                                    process,
-                                                    SignalInfo.fromKernel(SignalDelivery.SIGALRM)));
-        }
-        return process.alarm;
-    }
-
-    long alarm(InterceptedCall call) {
-        var timer = alarmOf(call.process);
-        long remaining = Math.ceilDiv(timer.remaining(), GuestClock.SECOND);
-        timer.set(Integer.toUnsignedLong(call.intArg(0)) * GuestClock.SECOND, 0);
-        return remaining;
-    }
-
-    long setitimer(InterceptedCall call) {
-        long delay = call.timeval(call.arg(1) + TIME_SIZE);
-        if (call.intArg(0) != 0) {
-            if (delay == 0) {
-                return 0;
-            }
-            throw kernel.unsupported("a timer that counts processor time", Errno.EINVAL);
-        }
-        var timer = alarmOf(call.process);
-        if (call.arg(2) != 0) {
-            call.writeTimeval(call.arg(2), timer.interval());
-            call.writeTimeval(call.arg(2) + TIME_SIZE, timer.remaining());
-        }
-        timer.set(delay, call.timeval(call.arg(1)));
-        return 0;
-    }
-
-    long timerfdCreate(InterceptedCall call) {
-        return call.process.descriptors.add(
-                new TimerFile(kernel, isRealtime(call.intArg(0)), call.intArg(1)), call.arg(1));
-    }
-
-    long timerfdSettime(InterceptedCall call) {
-        var file = call.description(0, TimerFile.class, Errno.EINVAL);
-        long delay = call.timespec(call.arg(2) + TIME_SIZE);
-        if (delay != 0 && delay != InterceptedCall.FOREVER && call.hasFlag(1, TIMER_ABSTIME)) {
-            delay = Math.max(1, kernel.clock().remaining(file.at(delay)));
-        }
-        if (call.arg(3) != 0) {
-            call.writeTimespec(call.arg(3), file.timer.interval());
-            call.writeTimespec(call.arg(3) + TIME_SIZE, file.timer.remaining());
-        }
-        file.reset();
-        file.timer.set(delay, call.timespec(call.arg(2)));
+    /// Only reads: the clock is synchronised, with no error.
+    long adjtimex(InterceptedCall call, long timex) {
+        ErrnoException.failIf(call.memory.readInt(timex) != 0, Errno.EPERM);
+        call.memory.write(timex, new byte[TIMEX_SIZE]);
+        call.writeTimeval(timex + TIMEX_TIME, kernel.clock().realtime());
         return 0;
     }
 }

@@ -1,24 +1,87 @@
 package io.faultline.supervisor;
 
-import io.faultline.jdk.Errno;
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
+import io.faultline.linux.abi.Flag;
 import io.faultline.supervisor.GuestClock.Deadline;
 import io.faultline.supervisor.amd64.Abi;
-import io.faultline.supervisor.ptrace.ErrnoException;
 
+import java.util.List;
 import java.util.Optional;
 
-/// The simulated kernel's handlers for POSIX timers (`timer_create(2)`). A CPU-time timer never
-/// expires, because computation takes no virtual time.
-record TimerCalls(Kernel kernel) {
-
+/// The simulated kernel's handlers for timers: `alarm`, `setitimer`, `timerfd` and POSIX timers.
+record TimerCalls(Kernel kernel, TimeCalls clocks) {
     private static final int SIGEV_NONE = 1;
     private static final int SIGEV_THREAD_ID = 4;
     private static final int EVENT_SIZE = 20;
-    private static final int TIMER_ABSTIME = 1;
     private static final int TIME_SIZE = 16;
+    private static final int ITIMER_REAL = 0;
 
-    /// @param clock the id of its clock
-    record PosixTimer(int clock, IntervalTimer timer) {}
+    /// The signals of `ITIMER_REAL`, `ITIMER_VIRTUAL` and `ITIMER_PROF`.
+    private static final List<Integer> SIGNALS = List.of(SignalDelivery.SIGALRM, 26, 27);
+
+    record PosixTimer(boolean isRealtime, IntervalTimer timer) {}
+
+    private IntervalTimer intervalTimer(GuestProcess process, int which) {
+        ErrnoException.failIf(which < 0 || which >= SIGNALS.size(), Errno.EINVAL);
+        return process.intervalTimers.computeIfAbsent(
+                which,
+                _ ->
+                        new IntervalTimer(
+                                kernel,
+                                Optional.of(process.cpu).filter(_ -> which != ITIMER_REAL),
+                                _ ->
+                                        kernel.signals()
+                                                .send(
+                                                        process,
+                                                        SignalInfo.fromKernel(
+                                                                SIGNALS.get(which)))));
+    }
+
+    long alarm(InterceptedCall call) {
+        var timer = intervalTimer(call.process, ITIMER_REAL);
+        long remaining = Math.ceilDiv(timer.remaining(), GuestClock.SECOND);
+        timer.set(Integer.toUnsignedLong(call.intArg(0)) * GuestClock.SECOND, 0);
+        return remaining;
+    }
+
+    long setitimer(InterceptedCall call) {
+        long delay = call.arg(1) == 0 ? 0 : call.timeval(call.arg(1) + TIME_SIZE);
+        long period = delay == 0 ? 0 : call.timeval(call.arg(1));
+        getitimer(call, call.arg(2));
+        intervalTimer(call.process, call.intArg(0)).set(delay, period);
+        return 0;
+    }
+
+    long getitimer(InterceptedCall call, long result) {
+        var timer = intervalTimer(call.process, call.intArg(0));
+        if (result != 0) {
+            call.writeTimeval(result, timer.interval());
+            call.writeTimeval(result + TIME_SIZE, timer.remaining());
+        }
+        return 0;
+    }
+
+    long timerfdCreate(InterceptedCall call) {
+        ErrnoException.failIf(clocks.processorTime(call, call.intArg(0)).isPresent(), Errno.EINVAL);
+        return call.process.descriptors.add(
+                new TimerFile(
+                        kernel,
+                        TimeCalls.isRealtime(call.intArg(0)),
+                        DescriptorCalls.creationFlags(call.intArg(1))),
+                call.arg(1));
+    }
+
+    long timerfdSettime(InterceptedCall call) {
+        var file = call.description(0, TimerFile.class, Errno.EINVAL);
+        set(call, file.timer, file.isRealtime);
+        file.restart(Flag.TFD_TIMER_CANCEL_ON_SET.isIn(call.arg(1)));
+        return 0;
+    }
+
+    long timerfdGettime(InterceptedCall call) {
+        return store(call, call.description(0, TimerFile.class, Errno.EINVAL).timer, call.arg(1));
+    }
 
     long create(InterceptedCall call) {
         var process = call.process;
@@ -38,43 +101,46 @@ record TimerCalls(Kernel kernel) {
                 Optional.of(event.getInt(16))
                         .filter(_ -> notification == SIGEV_THREAD_ID)
                         .map(kernel.processes()::thread);
-        process.timers.put(
-                id,
-                new PosixTimer(
-                        call.intArg(0),
-                        new IntervalTimer(
-                                kernel,
-                                _ -> {
-                                    if (thread.isEmpty()) {
-                                        kernel.signals().send(process, signal);
-                                    } else if (!thread.get().isGone) {
-                                        kernel.signals().send(thread.get(), signal);
-                                    }
-                                })));
+        var timer =
+                new IntervalTimer(
+                        kernel,
+                        clocks.processorTime(call, call.intArg(0)),
+                        _ -> {
+                            if (thread.isEmpty()) {
+                                kernel.signals().send(process, signal);
+                            } else if (!thread.get().isGone) {
+                                kernel.signals().send(thread.get(), signal);
+                            }
+                        });
+        process.timers.put(id, new PosixTimer(TimeCalls.isRealtime(call.intArg(0)), timer));
         call.memory.writeInt(call.arg(2), id);
         return 0;
     }
 
     long set(InterceptedCall call) {
-        var timer = timer(call);
-        long delay = call.timespec(call.arg(2) + TIME_SIZE);
-        if (delay != 0 && delay != InterceptedCall.FOREVER && call.hasFlag(1, TIMER_ABSTIME)) {
-            delay =
-                    Math.max(
-                            1,
-                            kernel.clock()
-                                    .remaining(
-                                            new Deadline(
-                                                    TimeCalls.isRealtime(timer.clock), delay)));
-        }
-        get(call, call.arg(3));
-        timer.timer.set(
-                TimeCalls.isProcessorTime(timer.clock) ? 0 : delay, call.timespec(call.arg(2)));
+        var timer = posixTimer(call);
+        set(call, timer.timer, timer.isRealtime);
         return 0;
     }
 
-    long get(InterceptedCall call, long result) {
-        var timer = timer(call).timer;
+    /// `timer_settime` and `timerfd_settime` have the same arguments.
+    private void set(InterceptedCall call, IntervalTimer timer, boolean isRealtime) {
+        int flags = kernel.require(Flag.Group.TIMER, call.intArg(1));
+        long time = call.timespec(call.arg(2) + TIME_SIZE);
+        long period = call.timespec(call.arg(2));
+        store(call, timer, call.arg(3));
+        if (time != 0 && Flag.TIMER_ABSTIME.isIn(flags)) {
+            timer.setAt(new Deadline(isRealtime, time), period);
+        } else {
+            timer.set(time, period);
+        }
+    }
+
+    long get(InterceptedCall call) {
+        return store(call, posixTimer(call).timer, call.arg(1));
+    }
+
+    private static long store(InterceptedCall call, IntervalTimer timer, long result) {
         if (result != 0) {
             call.writeTimespec(result, timer.interval());
             call.writeTimespec(result + TIME_SIZE, timer.remaining());
@@ -82,13 +148,18 @@ record TimerCalls(Kernel kernel) {
         return 0;
     }
 
+    long overrun(InterceptedCall call) {
+        posixTimer(call);
+        return 0;
+    }
+
     long delete(InterceptedCall call) {
-        timer(call).timer.cancel();
+        posixTimer(call).timer.cancel();
         call.process.timers.remove(call.intArg(0));
         return 0;
     }
 
-    private static PosixTimer timer(InterceptedCall call) {
+    private static PosixTimer posixTimer(InterceptedCall call) {
         var timer = call.process.timers.get(call.intArg(0));
         ErrnoException.failIf(timer == null, Errno.EINVAL);
         return timer;

@@ -1,35 +1,42 @@
 package io.faultline.supervisor;
 
-import io.faultline.jdk.Disk;
-import io.faultline.jdk.Errno;
-import io.faultline.supervisor.amd64.SystemCall;
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
+import io.faultline.linux.OpenFlags;
+import io.faultline.linux.abi.Flag;
+import io.faultline.linux.abi.Resource;
+import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.file.Device;
+import io.faultline.supervisor.file.GuestSocket;
 import io.faultline.supervisor.file.InetSocket;
-import io.faultline.supervisor.file.MountTable;
+import io.faultline.supervisor.file.MountTable.Mount;
 import io.faultline.supervisor.file.OpenFile;
 import io.faultline.supervisor.file.OpenFileDescription;
-import io.faultline.supervisor.file.OpenFlags;
 import io.faultline.supervisor.file.SeekableFile;
+import io.faultline.supervisor.file.SocketType;
 import io.faultline.supervisor.file.UnixSocket;
-import io.faultline.supervisor.ptrace.ErrnoException;
 
 import java.util.Arrays;
-import java.util.function.ToIntFunction;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
+import java.util.stream.LongStream;
 import java.util.zip.CRC32;
 
 /// The simulated kernel's handlers for reading and writing files, pipes and sockets: `read`,
-/// `write`, their vector and positional forms, and `sendfile`. They block the calling thread if a
-/// blocking descriptor is not ready.
+/// `write`, and their vector and positional forms. They block the calling thread if a blocking
+/// descriptor is not ready.
 record TransferCalls(Kernel kernel) {
-    static final int MSG_NOSIGNAL = 0x4000;
+    /// Stands for the file offset of a description.
+    static final long CURRENT = -1;
+
+    /// How much is offered to a pipe or socket at once.
+    static final int STREAM_CHUNK = 1 << 18;
 
     private static final int STANDARD_OUTPUT = 1;
     private static final int STANDARD_ERROR = 2;
-    private static final int MSG_PEEK = 0x2;
-    private static final int MSG_DONTWAIT = 0x40;
-    private static final int MSG_WAITALL = 0x100;
 
-    /// How much is offered to a pipe or socket at once.
-    private static final int STREAM_CHUNK = 1 << 18;
+    /// The alignment that `O_DIRECT` needs.
+    private static final int SECTOR = 512;
 
     /// Reads without taking descriptors, so any that arrive are closed.
     ///
@@ -40,27 +47,6 @@ record TransferCalls(Kernel kernel) {
             socket.takeRights().forEach(OpenFileDescription::release);
         }
         return result;
-    }
-
-    /// Copies a part of a file, as `sendfile(2)`.
-    long sendfile(InterceptedCall call) {
-        var sink = call.description(0);
-        var source = call.description(1, OpenFile.class, Errno.EINVAL);
-        ErrnoException.failIf(!sink.isWritable() || !source.isReadable(), Errno.EBADF);
-        // Programs then copy by themselves, with writes that the disk model can stall.
-        ErrnoException.failIf(sink instanceof OpenFile, Errno.EINVAL);
-        long from = call.arg(2) == 0 ? source.position() : call.memory.readLong(call.arg(2));
-        var data = source.readAt(from, Math.clamp(call.arg(3), 0, STREAM_CHUNK));
-        try {
-            int count = data.length == 0 ? 0 : sink.write(traced(call, data));
-            if (call.arg(2) == 0) {
-                source.seek(from + count, 0);
-            }
-            call.memory.writeLongs(call.arg(2), from + count);
-            return count;
-        } catch (ErrnoException e) {
-            return failOrBlock(call, sink, OpenFileDescription.OUT, 0, e.errno());
-        }
     }
 
     /// @param flags of `recv(2)`
@@ -75,16 +61,24 @@ record TransferCalls(Kernel kernel) {
                     flags,
                     Errno.EAGAIN); // Too common for an exception.
         }
+        if (source instanceof OpenFile file) {
+            requireAligned(file, buffers, file.position());
+        }
+        boolean isStream =
+                !(source instanceof GuestSocket socket) || socket.socketType() == SocketType.STREAM;
+        boolean wantsAll = isStream && Flag.MSG_WAITALL.isIn(flags) && !Flag.MSG_PEEK.isIn(flags);
         try {
             byte[] bytes;
             do {
                 bytes = take(call, source, buffers.length() - call.progress, flags);
-                buffers.scatter(call.progress, bytes);
+                if (!isStream || !Flag.MSG_TRUNC.isIn(flags) || source instanceof UnixSocket) {
+                    buffers.scatter(call.progress, bytes);
+                }
                 call.progress += bytes.length;
-            } while ((flags & (MSG_WAITALL | MSG_PEEK)) == MSG_WAITALL
-                    && bytes.length > 0
-                    && call.progress < buffers.length());
-            return call.progress;
+            } while (wantsAll && bytes.length > 0 && call.progress < buffers.length());
+            return !isStream && Flag.MSG_TRUNC.isIn(flags)
+                    ? ((GuestSocket) source).messageLength()
+                    : call.progress;
         } catch (ErrnoException e) {
             return failOrBlock(call, source, OpenFileDescription.IN, flags, e.errno());
         }
@@ -94,26 +88,23 @@ record TransferCalls(Kernel kernel) {
         if (source instanceof SignalFile signals) {
             return signals.read(kernel.signals(), call.thread, limit);
         }
-        if ((flags & MSG_PEEK) == 0) {
-            return source.read(limit);
-        }
-        if (source instanceof InetSocket socket) {
-            return socket.peek(limit);
-        }
-        if (source instanceof UnixSocket socket) {
-            return socket.peek(limit);
-        }
-        throw kernel.unsupported("MSG_PEEK on a netlink socket", Errno.EOPNOTSUPP);
+        return Flag.MSG_PEEK.isIn(flags) ? source.peek(limit) : source.read(limit);
     }
 
-    private static long failOrBlock(
+    /// Ends a transfer that has met an error, or blocks it if that is `EAGAIN`.
+    long failOrBlock(
             InterceptedCall call,
             OpenFileDescription description,
             int event,
             int flags,
             int errno) {
+        if (errno == Errno.EPIPE
+                && event == OpenFileDescription.OUT
+                && !Flag.MSG_NOSIGNAL.isIn(flags)) {
+            kernel.signals().raise(call.thread, SignalDelivery.SIGPIPE);
+        }
         long result = call.progress > 0 ? call.progress : -errno;
-        if (errno != Errno.EAGAIN || !description.isBlocking() || (flags & MSG_DONTWAIT) != 0) {
+        if (errno != Errno.EAGAIN || !description.isBlocking() || Flag.MSG_DONTWAIT.isIn(flags)) {
             return result;
         }
         return awaitEvent(call, description, event, result);
@@ -122,24 +113,61 @@ record TransferCalls(Kernel kernel) {
     /// Blocks until a description is ready, or its socket timeout expires.
     static long awaitEvent(
             InterceptedCall call, OpenFileDescription description, int event, long onTimeout) {
-        long timeout = SocketOptionCalls.timeout(description, event);
-        int wakes = event | OpenFileDescription.ERROR | OpenFileDescription.HANGUP;
-        return call.timeout(timeout)
+        return await(call, description, event, () -> description.poll(event) != 0, onTimeout);
+    }
+
+    /// Blocks until a condition holds, or the socket timeout for an event expires.
+    static long await(
+            InterceptedCall call,
+            OpenFileDescription description,
+            int event,
+            BooleanSupplier wakes,
+            long onTimeout) {
+        long timeout = description instanceof GuestSocket socket ? socket.timeout(event) : 0;
+        return call.timeout(timeout == 0 ? InterceptedCall.FOREVER : timeout)
                 .await(
-                        () -> (description.ready() & wakes) != 0,
-                        timeout == InterceptedCall.FOREVER
+                        wakes,
+                        timeout == 0
                                 ? InterceptedCall.OnSignal.RESTART
                                 : InterceptedCall.OnSignal.FAIL,
                         onTimeout);
     }
 
+    private static void requireAligned(OpenFile file, GuestBuffers buffers, long offset) {
+        ErrnoException.failIf(
+                OpenFlags.has(file.flags(), Abi.O_DIRECT)
+                        && file.mount() != Mount.MEMORY
+                        && (offset % SECTOR != 0
+                                || LongStream.of(buffers.ranges())
+                                        .anyMatch(it -> it % SECTOR != 0)),
+                Errno.EINVAL);
+    }
+
     long readAt(InterceptedCall call, GuestBuffers buffers) {
         ErrnoException.failIf(call.arg(3) < 0, Errno.EINVAL);
-        var bytes =
-                call.description(0, SeekableFile.class, Errno.ESPIPE)
-                        .readAt(call.arg(3), buffers.length());
+        if (call.description(0) instanceof Device device) {
+            device.seek(0, 0);
+            return read(call, buffers, 0);
+        }
+        var source = call.description(0, SeekableFile.class, Errno.ESPIPE);
+        ErrnoException.failIf(!source.isReadable(), Errno.EBADF);
+        if (source instanceof OpenFile file) {
+            requireAligned(file, buffers, call.arg(3));
+        }
+        var bytes = source.readAt(call.arg(3), buffers.length());
         buffers.scatter(0, bytes);
         return bytes.length;
+    }
+
+    long preadv2(InterceptedCall call) {
+        int flags = kernel.require(Flag.Group.TRANSFER, call.intArg(5));
+        return call.arg(3) == CURRENT
+                ? read(call, GuestBuffers.vector(call), messageFlags(flags))
+                : readAt(call, GuestBuffers.vector(call));
+    }
+
+    private static int messageFlags(int flags) {
+        return Flag.RWF_NOWAIT.isIn(flags) ? Flag.MSG_DONTWAIT.bit() : 0;
     }
 
     /// @param flags of `send(2)`
@@ -147,7 +175,7 @@ record TransferCalls(Kernel kernel) {
         var sink = call.description(0);
         ErrnoException.failIf(!sink.isWritable(), Errno.EBADF);
         if (sink instanceof OpenFile file) {
-            return writeFile(call, file, buffers, data -> observed(call, data, file.write(data)));
+            return writeFile(call, file, buffers, CURRENT, 0);
         }
         try {
             do {
@@ -156,16 +184,6 @@ record TransferCalls(Kernel kernel) {
             } while (call.progress < buffers.length());
             return call.progress;
         } catch (ErrnoException e) {
-            if (e.errno() == Errno.EPIPE && (flags & MSG_NOSIGNAL) == 0) {
-                kernel.signals()
-                        .send(
-                                call.thread,
-                                new SignalInfo(
-                                        SignalDelivery.SIGPIPE,
-                                        SignalInfo.SI_USER,
-                                        call.process.id,
-                                        0));
-            }
             return failOrBlock(call, sink, OpenFileDescription.OUT, flags, e.errno());
         }
     }
@@ -181,33 +199,86 @@ record TransferCalls(Kernel kernel) {
         return written;
     }
 
-    long writeAt(InterceptedCall call, GuestBuffers buffers) {
-        var file = call.description(0, OpenFile.class, Errno.ESPIPE);
-        ErrnoException.failIf(!file.isWritable(), Errno.EBADF);
-        return writeFile(call, file, buffers, data -> file.writeAt(call.arg(3), data));
+    /// @param flags of `pwritev2(2)`
+    long writeAt(InterceptedCall call, GuestBuffers buffers, int flags) {
+        ErrnoException.failIf(call.arg(3) < 0, Errno.EINVAL);
+        if (call.description(0) instanceof Device device) {
+            device.seek(0, 0);
+            return write(call, buffers, 0);
+        }
+        return writeFile(
+                call,
+                call.description(0, OpenFile.class, Errno.ESPIPE),
+                buffers,
+                call.arg(3),
+                flags);
+    }
+
+    long pwritev2(InterceptedCall call) {
+        int flags = kernel.require(Flag.Group.TRANSFER, call.intArg(5));
+        var buffers = GuestBuffers.vector(call);
+        if (call.arg(3) != CURRENT) {
+            return writeAt(call, buffers, flags);
+        }
+        return call.description(0) instanceof OpenFile file
+                ? writeFile(call, file, buffers, CURRENT, flags)
+                : write(call, buffers, messageFlags(flags));
     }
 
     private long writeFile(
+            InterceptedCall call, OpenFile file, GuestBuffers buffers, long offset, int flags) {
+        ErrnoException.failIf(!file.isWritable(), Errno.EBADF);
+        requireAligned(file, buffers, offset == CURRENT ? file.position() : offset);
+        var data = buffers.gather(0, buffers.length());
+        return writeFile(call, file, data, offset, flags, count -> observed(call, data, count));
+    }
+
+    /// Writes to a file, and waits for the sync that its flags ask for. Linux appends even if an
+    /// offset is given (`pwrite(2)`).
+    ///
+    /// @param flags of `pwritev2(2)`
+    /// @param written receives the number of bytes before the sync
+    long writeFile(
             InterceptedCall call,
             OpenFile file,
-            GuestBuffers buffers,
-            ToIntFunction<byte[]> write) {
+            byte[] data,
+            long offset,
+            int flags,
+            IntConsumer written) {
         if (OpenFileCalls.stalls(kernel, call, file)) {
             return InterceptedCall.BLOCKED;
         }
-        int count = write.applyAsInt(traced(call, buffers.gather(0, buffers.length())));
-        if (file.mount() != MountTable.Mount.DISK
-                || !OpenFlags.has(file.flags(), OpenFlags.DATA_SYNC)) {
+        boolean appends =
+                OpenFlags.has(file.flags(), OpenFlags.APPEND) || Flag.RWF_APPEND.isIn(flags);
+        long from = appends ? file.size() : offset == CURRENT ? file.position() : offset;
+        if (data.length > 0) {
+            OpenFileCalls.requireSize(kernel, call, from + 1);
+        }
+        long room = call.process.limits.soft(Resource.RLIMIT_FSIZE) - from;
+        int count =
+                data.length == 0
+                        ? 0
+                        : file.writeAt(
+                                from,
+                                traced(
+                                        call,
+                                        room < data.length
+                                                ? Arrays.copyOf(data, (int) room)
+                                                : data));
+        if (offset == CURRENT) {
+            file.moveTo(from + count);
+        }
+        written.accept(count);
+        var mode =
+                OpenFlags.syncAfterWrite(
+                        file.flags()
+                                | (Flag.RWF_DSYNC.isIn(flags) ? OpenFlags.DATA_SYNC : 0)
+                                | (Flag.RWF_SYNC.isIn(flags)
+                                        ? OpenFlags.DATA_SYNC | OpenFlags.FULL_SYNC
+                                        : 0));
+        if (file.mount() != Mount.DISK || mode == null) {
             return count;
         }
-        var mode =
-                OpenFlags.has(file.flags(), OpenFlags.FULL_SYNC)
-                        ? Disk.SyncMode.FULL
-                        : Disk.SyncMode.DATA;
-        long from =
-                call.name == SystemCall.WRITE || call.name == SystemCall.WRITEV
-                        ? file.position() - count
-                        : call.arg(3);
         return kernel.scheduler()
                 .awaitDisk(
                         call,
@@ -215,7 +286,7 @@ record TransferCalls(Kernel kernel) {
                         result -> kernel.scheduler().complete(call, result < 0 ? result : count));
     }
 
-    private static byte[] traced(InterceptedCall call, byte[] data) {
+    static byte[] traced(InterceptedCall call, byte[] data) {
         if (call.details != null) {
             var checksum = new CRC32();
             checksum.update(data);

@@ -1,8 +1,9 @@
 package io.faultline.supervisor;
 
-import io.faultline.jdk.Errno;
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
+import io.faultline.supervisor.file.FileType;
 import io.faultline.supervisor.file.UnixSocket;
-import io.faultline.supervisor.ptrace.ErrnoException;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -22,12 +23,14 @@ final class UnixSocketNamespace {
         this.kernel = kernel;
     }
 
-    void bind(GuestProcess process, UnixSocket socket, String name) {
-        ErrnoException.failIf(name.isEmpty() || !socket.name().isEmpty(), Errno.EINVAL);
+    /// @param wanted empty for an abstract name of the kernel's choice
+    void bind(GuestProcess process, UnixSocket socket, String wanted) {
+        ErrnoException.failIf(!socket.name().isEmpty(), Errno.EINVAL);
+        var name = wanted.isEmpty() ? "\0%05x".formatted(socket.inode()) : wanted;
         if (isPath(name)) {
             var location = kernel.mounts().resolve(process.directory, name, false);
             ErrnoException.failIf(kernel.files().exists(location), Errno.EADDRINUSE);
-            kernel.files().makeSocket(location, PERMISSIONS & ~process.umask);
+            kernel.files().makeNode(location, FileType.SOCKET, PERMISSIONS & ~process.umask);
         }
         var key = key(process, name);
         ErrnoException.failIf(bound.putIfAbsent(key, socket) != null, Errno.EADDRINUSE);

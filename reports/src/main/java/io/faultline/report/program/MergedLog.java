@@ -18,6 +18,7 @@ import io.faultline.model.observation.ProgramObserved;
 import io.faultline.model.observation.ProgramObserved.AgentStarted;
 import io.faultline.model.observation.ProgramObserved.AntithesisOutput;
 import io.faultline.model.observation.ProgramObserved.AssertionFailed;
+import io.faultline.model.observation.ProgramObserved.FeatureRefused;
 import io.faultline.model.observation.ProgramObserved.NativeCodeUsed;
 import io.faultline.model.observation.ProgramObserved.PortClosed;
 import io.faultline.model.observation.ProgramObserved.PortOpened;
@@ -233,6 +234,11 @@ public final class MergedLog {
             case SubprocessNotFound(var command) ->
                     event(entry, WARN, "subprocess '" + command + "': command not found");
             case UnsupportedFeature(var reason, _) -> event(entry, ERROR, reason);
+            case FeatureRefused(var feature) ->
+                    event(
+                            entry,
+                            WARN,
+                            "asked for " + feature + ", which Faultline does not simulate");
             case NativeCodeUsed(var name, boolean simulated) when simulated ->
                     event(entry, INFO, "called the simulated C function " + name);
             case NativeCodeUsed(var name, _) ->

@@ -71,7 +71,8 @@ record ProgramProcesses(
                                         programs.fileSystem().orElse(FileSystemModel.LINUX),
                                         programs.startDate().map(StartDateSetting::instant),
                                         firstReplica(host),
-                                        versions)
+                                        versions,
+                                        programs.allowUnsupported().orElse(List.of()))
                                 .named(host));
     }
 

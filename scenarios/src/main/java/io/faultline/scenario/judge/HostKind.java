@@ -17,6 +17,7 @@ import io.faultline.model.observation.Observed.NodeWiped;
 import io.faultline.model.observation.ProgramObserved;
 import io.faultline.model.observation.ProgramObserved.AntithesisOutput;
 import io.faultline.model.observation.ProgramObserved.AssertionFailed;
+import io.faultline.model.observation.ProgramObserved.FeatureRefused;
 import io.faultline.model.observation.ProgramObserved.PortClosed;
 import io.faultline.model.observation.ProgramObserved.PortOpened;
 import io.faultline.model.observation.ProgramObserved.Printed;
@@ -60,6 +61,7 @@ enum HostKind {
                     Printed.class,
                     AntithesisOutput.class,
                     UnsupportedFeature.class,
+                    FeatureRefused.class,
                     PortOpened.class,
                     PortClosed.class,
                     NodeCrashed.class,

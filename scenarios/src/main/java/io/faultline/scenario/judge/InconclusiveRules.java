@@ -87,16 +87,25 @@ record InconclusiveRules(FinishedRun run) {
     }
 
     /// From a limitation on, the program did not behave as on a real host. Only earlier violations
-    /// stand, and the limitation leads the summary.
+    /// stand. The limitation leads the summary, and names the first violation that it excuses.
     private static void afterLimitation(Limitation limitation, List<Judgement> results) {
         results.removeIf(it -> it.check().equals(limitation.result().check()));
+        var leading = limitation.result();
+        var excused =
+                results.stream()
+                        .filter(it -> it.answer() == Answer.VIOLATED && limitation.mayExplain(it))
+                        .findFirst()
+                        .map(it ->
+                                leading.withFinding(
+                                        "%s; afterwards, %s was violated"
+                                                .formatted(leading.finding(), it.name())));
         results.replaceAll(it ->
                 it.answer() == Answer.VIOLATED && limitation.mayExplain(it)
                         ? it.inconclusive(
-                                "not tested because Faultline refused an unsupported request at %s: %s"
+                                "violated, but only after Faultline refused an unsupported request at %s: %s"
                                         .formatted(limitation.time(), it.remark()))
                         : it);
-        results.addFirst(limitation.result());
+        results.addFirst(excused.orElse(leading));
     }
 
     /// The expected observations whose results could not change after the last valid instant.

@@ -1,6 +1,7 @@
 package io.faultline.scenario.judge;
 
 import io.faultline.kernel.Trace;
+import io.faultline.model.observation.ProgramObserved.FeatureRefused;
 import io.faultline.model.observation.ProgramObserved.UnsupportedFeature;
 import io.faultline.report.verdict.Note;
 import io.faultline.scenario.Programs;
@@ -9,9 +10,11 @@ import io.faultline.scenario.program.ProgramSettings;
 import io.faultline.scenario.program.ServerChoice;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// Produces verdict notes on the real native servers of a run, such as databases: the installation
 /// and checksum of each, and the unsupported system calls that the simulator refused.
@@ -42,6 +45,19 @@ final class ServerNotes {
             }
         }
         refusals.forEach(refusal -> notes.add(new Note("system calls", refusal)));
+        var without = new LinkedHashMap<String, Set<String>>();
+        for (var entry : trace.only(FeatureRefused.class)) {
+            without.computeIfAbsent(
+                            programs.programOn(entry.actor()).orElse(entry.actor()),
+                            _ -> new LinkedHashSet<>())
+                    .add(((FeatureRefused) entry.what()).feature());
+        }
+        without.forEach((program, features) ->
+                notes.add(
+                        new Note(
+                                "system calls",
+                                "%s had to do without %s, which Faultline does not simulate"
+                                        .formatted(program, String.join(", ", features)))));
         return notes;
     }
 

@@ -35,7 +35,7 @@ record DataTemplate(
     private static final int KEPT = 20;
 
     /// Increment this when a change to the supervisor alters what a set-up script writes.
-    private static final int REVISION = 1;
+    private static final int REVISION = 2;
 
     /// @throws IllegalArgumentException if the set-up or the user's script fails
     ServerChoice.Real prepare() {

@@ -1,7 +1,8 @@
 package io.faultline.scenario.service;
 
-import io.faultline.jdk.Address;
-import io.faultline.jdk.TcpCalls;
+import io.faultline.linux.Address;
+import io.faultline.linux.TcpCalls;
+import io.faultline.linux.TcpInfo;
 
 /// A base class for decorators of a simulated TCP socket: forwards every call to a delegate unless
 /// a subclass overrides it.
@@ -108,6 +109,16 @@ abstract class ForwardingSocket implements TcpCalls {
     @Override
     public int writeUrgent(byte value) {
         return socket.writeUrgent(value);
+    }
+
+    @Override
+    public int takeError() {
+        return socket.takeError();
+    }
+
+    @Override
+    public TcpInfo info() {
+        return socket.info();
     }
 
     @Override

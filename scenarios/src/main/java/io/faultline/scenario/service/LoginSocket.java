@@ -1,7 +1,7 @@
 package io.faultline.scenario.service;
 
-import io.faultline.jdk.Errno;
-import io.faultline.jdk.TcpCalls;
+import io.faultline.linux.Errno;
+import io.faultline.linux.TcpCalls;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;

@@ -1,8 +1,8 @@
 package io.faultline.scenario.service;
 
-import io.faultline.jdk.Address;
-import io.faultline.jdk.Sockets;
-import io.faultline.jdk.TcpCalls;
+import io.faultline.linux.Address;
+import io.faultline.linux.Sockets;
+import io.faultline.linux.TcpCalls;
 import io.faultline.model.fault.RoleRule;
 import io.faultline.model.history.RequestLog;
 import io.faultline.model.runtime.NativeLaunch;

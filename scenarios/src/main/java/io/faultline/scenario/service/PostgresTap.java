@@ -1,9 +1,9 @@
 package io.faultline.scenario.service;
 
-import io.faultline.jdk.Errno;
-import io.faultline.jdk.TcpCalls;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.entity.Kronos;
+import io.faultline.linux.Errno;
+import io.faultline.linux.TcpCalls;
 
 import java.nio.BufferUnderflowException;
 

@@ -1,9 +1,9 @@
 package io.faultline.scenario.service;
 
-import io.faultline.jdk.Address;
-import io.faultline.jdk.Errno;
-import io.faultline.jdk.Sockets;
-import io.faultline.jdk.TcpCalls;
+import io.faultline.linux.Address;
+import io.faultline.linux.Errno;
+import io.faultline.linux.Sockets;
+import io.faultline.linux.TcpCalls;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;

@@ -7,7 +7,7 @@ import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_LONG_UNALIGNED;
 
 import io.faultline.jdk.Clocks;
-import io.faultline.jdk.Errno;
+import io.faultline.linux.Errno;
 
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;

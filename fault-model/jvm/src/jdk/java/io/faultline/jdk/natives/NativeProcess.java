@@ -1,8 +1,8 @@
 package io.faultline.jdk.natives;
 
-import io.faultline.jdk.Errno;
 import io.faultline.jdk.Refusal;
 import io.faultline.jdk.SimulatedJvm;
+import io.faultline.linux.Errno;
 
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;

@@ -1,12 +1,10 @@
 package io.faultline.model.runtime.crash;
 
 import io.faultline.kernel.entity.Kronos;
+import io.faultline.supervisor.file.ElfFile;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -28,14 +26,6 @@ public enum LanguageRuntime {
     /// The sections that Go's linker writes, which `strip` keeps.
     private static final Set<String> GO_SECTIONS = Set.of(".go.buildinfo", ".gopclntab");
 
-    // Sizes and offsets of elf(5).
-    private static final int HEADER_SIZE = 64;
-    private static final int E_SHOFF = 40;
-    private static final int E_SHSTRNDX = 62;
-    private static final int SH_OFFSET = 24;
-    private static final int SH_SIZE = 32;
-    private static final int LONGEST_NAME_TABLE = 1 << 16;
-
     /// @param executable an ELF file, without symbolic links in its path
     public static LanguageRuntime of(Path executable) {
         var name = executable.getFileName().toString();
@@ -48,33 +38,25 @@ public enum LanguageRuntime {
         return sectionNames(executable).stream().anyMatch(GO_SECTIONS::contains) ? GO : OTHER;
     }
 
-    /// Empty if the file has no valid section table, which an executable does not need.
+    /// Empty if the file cannot be read, or has no section table, which an executable does not
+    /// need.
     private static List<String> sectionNames(Path executable) {
         try (var file = new RandomAccessFile(executable.toFile(), "r")) {
-            var header = read(file, 0, HEADER_SIZE);
-            var table =
-                    read(
-                            file,
-                            header.getLong(E_SHOFF)
-                                    + (long) header.getChar(E_SHSTRNDX) * HEADER_SIZE,
-                            HEADER_SIZE);
-            var names =
-                    read(
-                            file,
-                            table.getLong(SH_OFFSET),
-                            Math.clamp(table.getLong(SH_SIZE), 0, LONGEST_NAME_TABLE));
-            return List.of(new String(names.array(), StandardCharsets.ISO_8859_1).split("\0"));
+            return new ElfFile((from, limit) -> read(file, from, limit)).sectionNames();
         } catch (IOException _) {
             return List.of();
         }
     }
 
-    private static ByteBuffer read(RandomAccessFile file, long offset, int length)
-            throws IOException {
-        var bytes = new byte[length];
-        file.seek(offset);
-        file.readFully(bytes);
-        return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
+    private static byte[] read(RandomAccessFile file, long from, int length) {
+        try {
+            var bytes = new byte[length];
+            file.seek(from);
+            file.readFully(bytes);
+            return bytes;
+        } catch (IOException _) {
+            return new byte[0];
+        }
     }
 
     /// A reader for the output of one process.

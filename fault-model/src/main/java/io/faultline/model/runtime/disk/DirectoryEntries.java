@@ -1,7 +1,7 @@
 package io.faultline.model.runtime.disk;
 
-import io.faultline.jdk.Disk.Inode;
 import io.faultline.kernel.SimTime;
+import io.faultline.linux.Disk.Inode;
 import io.faultline.model.runtime.disk.DirectoryNode.Slot;
 import io.faultline.model.runtime.disk.DiskLoss.Change;
 import io.faultline.model.runtime.disk.DiskLoss.LostCreation;
@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /// An undo log for a simulated program's directory operations (create, rename, delete), so that a
 /// power failure can revert those that are not durable. A deleted or replaced file is kept in the
@@ -104,6 +105,29 @@ final class DirectoryEntries {
         return isFutile
                 ? Optional.empty()
                 : Optional.of(new Operation(from, to, source, to == null ? source : target));
+    }
+
+    /// Prepares to swap two entries; empty if that cannot change anything.
+    ///
+    /// @return completes the operation, once the program's call has succeeded
+    Optional<Function<SimTime, EntryChange>> prepareExchange(Path one, Path other) {
+        var first = status(one).filter(_ -> isEntry(one)).orElse(null);
+        var second = status(other).filter(_ -> isEntry(other)).orElse(null);
+        if (first == null || second == null || first.inode.equals(second.inode)) {
+            return Optional.empty();
+        }
+        return Optional.of(time -> {
+            var aside = atticSlot();
+            return new EntryChange(
+                    List.of(
+                            move(first, slot(one), aside),
+                            move(second, slot(other), slot(one)),
+                            move(first, aside, slot(other))),
+                    first.isDirectory || second.isDirectory,
+                    List.of(
+                            new LostRename(name(one), time, name(other)),
+                            new LostRename(name(other), time, name(one))));
+        });
     }
 
     private boolean isEntry(Path path) {
@@ -205,7 +229,7 @@ final class DirectoryEntries {
     /// An operation and all earlier ones can no longer be lost.
     void release(EntryChange change) {
         var move = change.moves().getFirst();
-        if (move.to().directory().equals(attic)) {
+        if (!change.isExchange() && move.to().directory().equals(attic)) {
             discard(move.to(), move.inode());
         }
     }

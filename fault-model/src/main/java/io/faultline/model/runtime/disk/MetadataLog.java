@@ -1,8 +1,9 @@
 package io.faultline.model.runtime.disk;
 
-import io.faultline.jdk.Disk.Inode;
-import io.faultline.jdk.Disk.SyncMode;
 import io.faultline.kernel.random.RandomStream;
+import io.faultline.linux.Disk.Inode;
+import io.faultline.linux.Disk.SyncMode;
+import io.faultline.linux.Invariants;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -78,14 +79,21 @@ final class MetadataLog {
     long addResize(long time, Inode file) {
         nextOrder();
         if (model == FileSystemModel.LINUX) {
-            entries.add(new Entry(order, time, file, null));
+            append(new Entry(order, time, file, null));
         }
         return order;
     }
 
     /// @param createsInode whether it makes a new file, and not just a new name
     void add(long time, EntryChange change, boolean createsInode) {
-        entries.add(new Entry(nextOrder(), time, createsInode ? change.subject() : null, change));
+        append(new Entry(nextOrder(), time, createsInode ? change.subject() : null, change));
+    }
+
+    private void append(Entry entry) {
+        Invariants.check(
+                entries.isEmpty() || entries.getLast().time <= entry.time,
+                "the journal is in the order of time");
+        entries.add(entry);
     }
 
     /// The attributes of a file or directory have changed, as its timestamps do with every write.
@@ -100,6 +108,7 @@ final class MetadataLog {
     /// @param inode the [Inode] of a file, or a directory of [DirectoryEntries]
     /// @param begun the order at which the fsync began
     void synced(Object inode, SyncMode mode, long begun) {
+        Invariants.check(begun <= order, "an fsync covers only changes that have happened");
         for (var entry : entries.reversed()) {
             if (entry.order > begun) {
                 continue;
@@ -145,6 +154,9 @@ final class MetadataLog {
                 model == FileSystemModel.POSIX
                         ? anySubset(random, losesAll)
                         : suffix(random, losesAll);
+        Invariants.check(
+                lost.stream().noneMatch(it -> it.isSynced),
+                "a power failure loses no synced journal entry");
         entries.clear();
         long first = lost.isEmpty() ? PowerFailure.NOTHING_LOST : lost.getFirst().order;
         return new Outcome(

@@ -1,15 +1,15 @@
 package io.faultline.model.runtime.disk;
 
-import io.faultline.jdk.Disk;
-import io.faultline.jdk.Disk.Inode;
-import io.faultline.jdk.Disk.SyncMode;
-import io.faultline.jdk.Errno;
-import io.faultline.jdk.HostFileSystem;
 import io.faultline.kernel.PostedEvent;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Simulation;
 import io.faultline.kernel.entity.Kronos;
 import io.faultline.kernel.random.RandomStream;
+import io.faultline.linux.Disk;
+import io.faultline.linux.Disk.Inode;
+import io.faultline.linux.Disk.SyncMode;
+import io.faultline.linux.Errno;
+import io.faultline.linux.HostFileSystem;
 import io.faultline.model.Guest;
 import io.faultline.model.Turn;
 import io.faultline.model.cluster.NodeDisk.Transfer;
@@ -22,6 +22,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -71,6 +72,9 @@ public final class ProgramDisk implements Disk {
 
     /// Looked up, never iterated.
     private final Map<Inode, Holes> holes = new HashMap<>();
+
+    /// The blocks that `fallocate` has reserved; looked up, never iterated.
+    private final Map<Inode, BitSet> reserved = new HashMap<>();
 
     /// @param name the file's name when it was mapped
     private record Mapped(
@@ -174,13 +178,46 @@ public final class ProgramDisk implements Disk {
         if (history == null || from < 0 || length < 0) {
             return Math.max(0, length); // The call itself refuses a negative number.
         }
-        long allocated = length == ALL ? ALL : history.allocatedFrom(from);
+        if (length == ALL && reserved.containsKey(file)) {
+            reserved.get(file).clear(block(from + MappedRegion.PAGE - 1), Integer.MAX_VALUE);
+        }
+        long allocated = length == ALL ? ALL : allocatedFrom(history, from);
         long fitting = allocated >= length || hasRoom() ? length : allocated;
         if (fitting == 0 && length > 0) {
             return -Errno.ENOSPC;
         }
         history.announce(Kronos.currentTime(), path, from, fitting);
         return fitting;
+    }
+
+    private static int block(long position) {
+        return Math.clamp(position / MappedRegion.PAGE, 0, Integer.MAX_VALUE - 1);
+    }
+
+    /// How many bytes can be written at a position without a free block.
+    private long allocatedFrom(UnsyncedWrites file, long position) {
+        long allocated = file.allocatedFrom(position);
+        var blocks = reserved.get(file.inode());
+        return blocks == null
+                ? allocated
+                : Math.max(
+                        allocated,
+                        (long) blocks.nextClearBit(block(position + allocated)) * MappedRegion.PAGE
+                                - position);
+    }
+
+    @Override
+    public int reserve(Inode file, String path, long from, long length) {
+        var history = history(file, path);
+        if (history == null || allocatedFrom(history, from) >= length) {
+            return 0;
+        }
+        if (!hasRoom()) {
+            return -Errno.ENOSPC;
+        }
+        reserved.computeIfAbsent(file, _ -> new BitSet())
+                .set(block(from), block(from + length + MappedRegion.PAGE - 1));
+        return 0;
     }
 
     @Override
@@ -212,6 +249,21 @@ public final class ProgramDisk implements Disk {
         }
     }
 
+    @Override
+    public EntryCall exchangeEntries(String one, String other) {
+        writeback.expireIfDue();
+        return names.prepareExchange(Path.of(one), Path.of(other))
+                .<EntryCall>map(it ->
+                        hasSucceeded -> {
+                            if (hasSucceeded) {
+                                long now = Kronos.currentTime();
+                                log.add(now, it.apply(new SimTime(now)), false);
+                                calls.entryChanged(one, other);
+                            }
+                        })
+                .orElse(null);
+    }
+
     private void end(
             DirectoryEntries.Operation operation, boolean hasSucceeded, String from, String to) {
         if (!hasSucceeded) {
@@ -222,6 +274,7 @@ public final class ProgramDisk implements Disk {
         var change = operation.complete(new SimTime(now));
         if (operation.hasCreatedInode()) {
             holes.remove(change.subject()); // A deleted file may have had the same number.
+            reserved.remove(change.subject());
             errors.forget(change.subject());
         }
         log.add(now, change, operation.hasCreatedInode());
@@ -505,6 +558,7 @@ public final class ProgramDisk implements Disk {
         log.storeUntil(Long.MAX_VALUE);
         dropCache();
         holes.clear();
+        reserved.clear();
         first.restore();
     }
 

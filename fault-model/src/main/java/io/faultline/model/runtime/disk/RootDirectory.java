@@ -1,6 +1,6 @@
 package io.faultline.model.runtime.disk;
 
-import io.faultline.jdk.HostFileSystem;
+import io.faultline.linux.HostFileSystem;
 
 import java.io.File;
 import java.io.IOException;

@@ -2,9 +2,10 @@ package io.faultline.model.runtime.disk;
 
 import static io.faultline.model.runtime.disk.MappedRegion.PAGE;
 
-import io.faultline.jdk.Disk;
-import io.faultline.jdk.Disk.Inode;
 import io.faultline.kernel.random.RandomStream;
+import io.faultline.linux.Disk;
+import io.faultline.linux.Disk.Inode;
+import io.faultline.linux.Invariants;
 import io.faultline.model.runtime.disk.FileChange.Extent;
 import io.faultline.model.runtime.disk.FileChange.Kind;
 
@@ -137,6 +138,8 @@ final class UnsyncedWrites {
     /// The announced call has succeeded.
     void changed() {
         var call = announced;
+        Invariants.check(call != null, "each change of a file is announced once");
+        announced = null;
         if (call.isResize() && call.from() != call.size()) {
             resizeHoles(call.size(), call.from());
             mappings.forEach(mapping -> mapping.truncated(call.from()));

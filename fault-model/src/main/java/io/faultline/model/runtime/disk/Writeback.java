@@ -1,7 +1,7 @@
 package io.faultline.model.runtime.disk;
 
-import io.faultline.jdk.Disk;
 import io.faultline.kernel.entity.Kronos;
+import io.faultline.linux.Disk;
 import io.faultline.model.Turn;
 import io.faultline.model.cluster.Node;
 

@@ -1,6 +1,6 @@
 package io.faultline.model.runtime.disk;
 
-import io.faultline.jdk.Disk.Inode;
+import io.faultline.linux.Disk.Inode;
 
 import java.util.HashMap;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.faultline.model.runtime.net;
 
-import io.faultline.jdk.Address;
+import io.faultline.linux.Address;
 
 import java.util.ArrayDeque;
 
@@ -43,6 +43,10 @@ final class AcceptQueue implements PortTable.Holder {
     /// Whether the queue is full. New handshakes are then ignored, and their clients retransmit.
     boolean isFull() {
         return waiting.size() > backlog;
+    }
+
+    int size() {
+        return waiting.size();
     }
 
     boolean isEmpty() {

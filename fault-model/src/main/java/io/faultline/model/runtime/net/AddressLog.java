@@ -1,9 +1,9 @@
 package io.faultline.model.runtime.net;
 
-import io.faultline.jdk.Address;
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Simulation;
 import io.faultline.kernel.entity.Kronos;
+import io.faultline.linux.Address;
 import io.faultline.model.cluster.Node;
 import io.faultline.model.runtime.net.UnreachedAddress.Reason;
 

@@ -1,6 +1,6 @@
 package io.faultline.model.runtime.net;
 
-import io.faultline.jdk.Address;
+import io.faultline.linux.Address;
 import io.faultline.model.cluster.Node;
 import io.faultline.model.network.Envelope;
 import io.faultline.model.network.SocketMessage.Segment;

@@ -1,6 +1,6 @@
 package io.faultline.model.runtime.net;
 
-import io.faultline.jdk.Sockets;
+import io.faultline.linux.Sockets;
 import io.faultline.model.network.SocketMessage.Datagram;
 import io.faultline.model.runtime.net.DnsQuery.Answer;
 import io.faultline.model.runtime.net.DnsQuery.ResponseCode;

@@ -1,7 +1,7 @@
 package io.faultline.model.runtime.net;
 
-import io.faultline.jdk.Address;
 import io.faultline.kernel.entity.Kronos;
+import io.faultline.linux.Address;
 import io.faultline.model.Bytes;
 import io.faultline.model.World;
 import io.faultline.model.cluster.Node;
@@ -124,7 +124,7 @@ public final class NameService {
         return isVacant(address) ? null : holder(address).map(this::stack).orElse(null);
     }
 
-    /// The address of a name, or [io.faultline.jdk.Sockets#UNKNOWN]. Case is ignored (RFC 4343).
+    /// The address of a name, or [io.faultline.linux.Sockets#UNKNOWN]. Case is ignored (RFC 4343).
     int lookup(String name) {
         if (name.equalsIgnoreCase(LOCALHOST)) {
             return Address.LOOPBACK;

@@ -1,14 +1,15 @@
 package io.faultline.model.runtime.net;
 
-import io.faultline.jdk.Address;
-import io.faultline.jdk.Errno;
-import io.faultline.jdk.Sockets;
-import io.faultline.jdk.TcpCalls;
-import io.faultline.jdk.UdpCalls;
 import io.faultline.kernel.entity.Entity;
 import io.faultline.kernel.entity.Event;
 import io.faultline.kernel.entity.Kronos;
 import io.faultline.kernel.entity.NonEvent;
+import io.faultline.linux.Address;
+import io.faultline.linux.Errno;
+import io.faultline.linux.Sockets;
+import io.faultline.linux.TcpCalls;
+import io.faultline.linux.UdpCalls;
+import io.faultline.linux.abi.SocketOption;
 import io.faultline.model.Turn;
 import io.faultline.model.cluster.ColocatedEndpoint;
 import io.faultline.model.cluster.Node;
@@ -28,7 +29,6 @@ import io.faultline.model.observation.SocketObserved.BytesReceived;
 import io.faultline.model.observation.SocketObserved.ConnectionFailed;
 import io.faultline.model.observation.SocketObserved.Failure;
 import io.faultline.model.observation.SystemCallObserved.ConnectionOpened;
-import io.faultline.model.runtime.net.SocketOptionValues.Option;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -405,8 +405,8 @@ public class NetworkStack implements Endpoint, Sockets {
         for (var receiver : names.stacks()) {
             if (host.isUp()
                     && (receiver == this
-                            ? options.has(Option.IP_MULTICAST_LOOP)
-                            : options.has(Option.IP_MULTICAST_TTL))) {
+                            ? options.has(SocketOption.IP_MULTICAST_LOOP)
+                            : options.has(SocketOption.IP_MULTICAST_TTL))) {
                 network.send(host, receiver, datagram);
             }
         }

@@ -1,7 +1,7 @@
 package io.faultline.model.runtime.net;
 
-import io.faultline.jdk.Address;
-import io.faultline.model.runtime.net.SocketOptionValues.Option;
+import io.faultline.linux.Address;
+import io.faultline.linux.abi.SocketOption;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,12 +34,12 @@ final class PortTable {
 
         /// Whether it can share its port with other holders that also set `SO_REUSEADDR`.
         default boolean shares() {
-            return options().has(Option.SO_REUSEADDR);
+            return options().has(SocketOption.SO_REUSEADDR);
         }
 
         /// Whether it splits the traffic of its port with other holders (`SO_REUSEPORT`).
         default boolean balances() {
-            return options().has(Option.SO_REUSEPORT);
+            return options().has(SocketOption.SO_REUSEPORT);
         }
 
         /// Whether it listens for connections, in which case `SO_REUSEADDR` does not share its

@@ -1,6 +1,6 @@
 package io.faultline.model.runtime.net;
 
-import io.faultline.jdk.Address;
+import io.faultline.linux.Address;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -35,6 +35,15 @@ final class RetransmissionTimeout {
         losses = 0;
     }
 
+    int backoffs() {
+        return losses;
+    }
+
+    /// The smoothed round-trip time; 0 before the first sample.
+    long roundTrip() {
+        return Math.max(0, smoothed);
+    }
+
     long nanos() {
         long base = smoothed == UNKNOWN ? INITIAL : smoothed + Math.max(LEAST, 4 * variation);
         return base >= MOST >> Math.min(losses, 40) ? MOST : base << losses;

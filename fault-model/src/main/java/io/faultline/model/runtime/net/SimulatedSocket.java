@@ -1,6 +1,6 @@
 package io.faultline.model.runtime.net;
 
-import io.faultline.jdk.SocketCalls;
+import io.faultline.linux.SocketCalls;
 
 /// The base class of simulated TCP and UDP sockets. It holds the socket options, and the callback
 /// that notifies the program when readiness may have changed.

@@ -1,26 +1,24 @@
 package io.faultline.model.runtime.net;
 
-import static io.faultline.jdk.Errno.ECONNREFUSED;
-import static io.faultline.jdk.Errno.ECONNRESET;
-import static io.faultline.jdk.Errno.EHOSTUNREACH;
-import static io.faultline.jdk.Errno.EPIPE;
-import static io.faultline.jdk.Errno.ETIMEDOUT;
+import static io.faultline.linux.Errno.ECONNREFUSED;
+import static io.faultline.linux.Errno.ECONNRESET;
+import static io.faultline.linux.Errno.EHOSTUNREACH;
+import static io.faultline.linux.Errno.EPIPE;
+import static io.faultline.linux.Errno.ETIMEDOUT;
 
-import io.faultline.jdk.Address;
 import io.faultline.kernel.entity.Kronos;
+import io.faultline.linux.Address;
+import io.faultline.linux.TcpInfo;
+import io.faultline.linux.abi.SocketOption;
 import io.faultline.model.network.SocketMessage;
 import io.faultline.model.network.SocketMessage.Course;
 import io.faultline.model.network.SocketMessage.Flag;
 import io.faultline.model.network.SocketMessage.Segment;
-import io.faultline.model.runtime.net.SocketOptionValues.Option;
 
 /// The state machine of one end of a simulated TCP connection (RFC 9293): handshake, delayed
 /// acknowledgements, keepalive, close and reset. [TcpSender] and [TcpReceiver] handle the data. The
 /// connection outlives the program's socket until the peer has acknowledged everything.
 final class TcpConnection implements PortTable.Holder {
-
-    /// The timeout for a SYN: six retries, Linux's `tcp_syn_retries`.
-    static final long PATIENCE_OF_CLIENTS = 127_000_000_000L;
 
     /// The timeout for a SYN-ACK: five retries, `tcp_synack_retries`.
     static final long PATIENCE_OF_SERVERS = 63_000_000_000L;
@@ -42,6 +40,7 @@ final class TcpConnection implements PortTable.Holder {
     private static final long INVALID_RATE_LIMIT = 500_000_000;
 
     private static final long SECOND = 1_000_000_000;
+    private static final long MILLISECOND = 1_000_000;
     private static final byte[] NO_BYTES = {};
     private static final long NEVER = Long.MAX_VALUE;
 
@@ -177,10 +176,31 @@ final class TcpConnection implements PortTable.Holder {
     }
 
     private long room() {
-        return options.has(Option.SO_SNDBUF)
-                ? options.get(Option.SO_SNDBUF)
+        return options.has(SocketOption.SO_SNDBUF)
+                ? options.get(SocketOption.SO_SNDBUF)
                 : Math.clamp(
                         sender.room(), SocketOptionValues.LEAST_SENT, SocketOptionValues.MOST_SENT);
+    }
+
+    TcpInfo info() {
+        return sender.info(
+                switch (state) {
+                    case CONNECTING -> TcpInfo.State.SYN_SENT;
+                    case ACCEPTING -> TcpInfo.State.SYN_RECV;
+                    case OPEN -> closingState();
+                    case TIME_WAIT, OVER ->
+                            TcpInfo.State.CLOSE; // In TIME_WAIT, Linux detaches the socket.
+                });
+    }
+
+    private TcpInfo.State closingState() {
+        if (!sender.hasEnded()) {
+            return receiver.hasEnded() ? TcpInfo.State.CLOSE_WAIT : TcpInfo.State.ESTABLISHED;
+        }
+        if (receiver.hasEnded()) {
+            return endedFirst ? TcpInfo.State.CLOSING : TcpInfo.State.LAST_ACK;
+        }
+        return sender.isDone() ? TcpInfo.State.FIN_WAIT2 : TcpInfo.State.FIN_WAIT1;
     }
 
     int error() {
@@ -250,7 +270,7 @@ final class TcpConnection implements PortTable.Holder {
 
     /// Whether Nagle's algorithm is bypassed.
     boolean sendsAtOnce() {
-        return options.has(Option.TCP_NODELAY) || sender.hasEnded();
+        return options.has(SocketOption.TCP_NODELAY) || sender.hasEnded();
     }
 
     /// Shuts down the sending direction.
@@ -518,14 +538,14 @@ final class TcpConnection implements PortTable.Holder {
     /// When the next keepalive probe is due. Linux sends none while data is unsent or
     /// unacknowledged (`tcp_keepalive_timer`), so only the retransmission timeout applies then.
     private long probeAt() {
-        if (!options.has(Option.SO_KEEPALIVE) || isOver() || sender.held() > 0) {
+        if (!options.has(SocketOption.SO_KEEPALIVE) || isOver() || sender.held() > 0) {
             return NEVER;
         }
         return Math.max(
                 Kronos.currentTime(),
                 probes == 0
-                        ? lastHeard + SECOND * options.get(Option.TCP_KEEPIDLE)
-                        : lastProbe + SECOND * options.get(Option.TCP_KEEPINTVL));
+                        ? lastHeard + SECOND * options.get(SocketOption.TCP_KEEPIDLE)
+                        : lastProbe + SECOND * options.get(SocketOption.TCP_KEEPINTVL));
     }
 
     /// Handles the timers that are due.
@@ -547,10 +567,14 @@ final class TcpConnection implements PortTable.Holder {
             acknowledge();
         }
         if (probeAt() <= time) {
-            if (probes++ >= options.get(Option.TCP_KEEPCNT)) {
+            // With a user timeout, that replaces the number of probes (`tcp_keepalive_timer`).
+            if (userTimeout() == NEVER
+                    ? probes >= options.get(SocketOption.TCP_KEEPCNT)
+                    : probes > 0 && time - lastHeard >= userTimeout()) {
                 timeOut();
                 return;
             }
+            probes++;
             lastProbe = time;
             probe();
         }
@@ -562,11 +586,32 @@ final class TcpConnection implements PortTable.Holder {
         fail(stack.isVacant(remote.host()) ? EHOSTUNREACH : ETIMEDOUT);
     }
 
+    /// `TCP_USER_TIMEOUT` in nanoseconds; [Long#MAX_VALUE] if it is not set.
+    long userTimeout() {
+        return options.has(SocketOption.TCP_USER_TIMEOUT) && state != State.ACCEPTING
+                ? MILLISECOND * options.get(SocketOption.TCP_USER_TIMEOUT)
+                : NEVER;
+    }
+
+    /// The time that the SYN and its `TCP_SYNCNT` retries take: 127 s by default.
+    private long connectTimeout() {
+        long total = 0;
+        long timeout = RetransmissionTimeout.INITIAL;
+        for (int retries = 0; retries <= options.get(SocketOption.TCP_SYNCNT); retries++) {
+            total += timeout;
+            timeout = Math.min(2 * timeout, RetransmissionTimeout.MOST);
+        }
+        return total;
+    }
+
     private long patience() {
         return switch (state) {
-            case CONNECTING -> stack.isVacant(remote.host()) ? ARP_TIMEOUT : PATIENCE_OF_CLIENTS;
+            case CONNECTING -> stack.isVacant(remote.host()) ? ARP_TIMEOUT : connectTimeout();
             case ACCEPTING -> PATIENCE_OF_SERVERS;
-            default -> isOrphan ? TcpSender.PATIENCE_OF_ORPHANS : TcpSender.PATIENCE;
+            default ->
+                    userTimeout() != NEVER
+                            ? userTimeout()
+                            : isOrphan ? TcpSender.PATIENCE_OF_ORPHANS : TcpSender.PATIENCE;
         };
     }
 

@@ -1,8 +1,9 @@
 package io.faultline.model.runtime.net;
 
+import io.faultline.linux.Invariants;
+import io.faultline.linux.abi.SocketOption;
 import io.faultline.model.network.SocketMessage.Flag;
 import io.faultline.model.network.SocketMessage.Segment;
-import io.faultline.model.runtime.net.SocketOptionValues.Option;
 
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -35,8 +36,8 @@ final class TcpReceiver {
 
     TcpReceiver(SocketOptionValues options) {
         this.options = options;
-        this.grows = !options.has(Option.SO_RCVBUF);
-        this.size = grows ? INITIAL : options.get(Option.SO_RCVBUF);
+        this.grows = !options.has(SocketOption.SO_RCVBUF);
+        this.size = grows ? INITIAL : options.get(SocketOption.SO_RCVBUF);
     }
 
     /// Sets the first sequence number of the peer's data.
@@ -52,7 +53,9 @@ final class TcpReceiver {
 
     /// How many bytes the program can read.
     int available() {
-        return urgentMark > 0 && !options.has(Option.SO_OOBINLINE) ? urgentMark : arrived.size();
+        return urgentMark > 0 && !options.has(SocketOption.SO_OOBINLINE)
+                ? urgentMark
+                : arrived.size();
     }
 
     /// Whether the peer's FIN has been received in order.
@@ -94,6 +97,9 @@ final class TcpReceiver {
     }
 
     private void append(Segment segment) {
+        Invariants.check(
+                segment.sequence() <= next && next < segment.end(),
+                "TCP delivers bytes in order, once and without gaps");
         int known = (int) (next - segment.sequence());
         var bytes = segment.bytes();
         arrived.add(known == 0 ? bytes : java.util.Arrays.copyOfRange(bytes, known, bytes.length));
@@ -111,7 +117,7 @@ final class TcpReceiver {
     private void passUrgentMark() {
         if (urgentMark == 0) {
             urgentMark = -1;
-            if (!options.has(Option.SO_OOBINLINE)) {
+            if (!options.has(SocketOption.SO_OOBINLINE)) {
                 arrived.take(1);
             }
         }

@@ -1,6 +1,8 @@
 package io.faultline.model.runtime.net;
 
 import io.faultline.kernel.entity.Kronos;
+import io.faultline.linux.Invariants;
+import io.faultline.linux.TcpInfo;
 import io.faultline.model.network.SocketMessage.Flag;
 
 import java.util.ArrayDeque;
@@ -36,6 +38,10 @@ final class TcpSender {
     private long shortest = NEVER;
     private int lost;
     private long silentSince = NEVER;
+
+    /// When the peer last acknowledged something new, or the wait for that began.
+    private long stalledSince = NEVER;
+
     private long due = NEVER;
     private boolean ends;
     private boolean ended;
@@ -95,6 +101,19 @@ final class TcpSender {
     /// The auto-tuned size of the send buffer.
     long room() {
         return 2 * congestion.bytes();
+    }
+
+    TcpInfo info(TcpInfo.State state) {
+        return new TcpInfo(
+                state,
+                timeout.backoffs(),
+                timeout.nanos(),
+                timeout.roundTrip(),
+                largest,
+                congestion.bytes(),
+                held(),
+                unsent.size(),
+                flights.size());
     }
 
     boolean hasEnded() {
@@ -209,7 +228,13 @@ final class TcpSender {
 
     /// Starts the retransmission timer.
     private void expectAnswer() {
-        due = Kronos.currentTime() + timeout.nanos();
+        long now = Kronos.currentTime();
+        stalledSince = Math.min(stalledSince, now);
+        due =
+                now
+                        + Math.min(
+                                timeout.nanos(),
+                                Math.max(1, connection.userTimeout() - (now - stalledSince)));
         connection.wakeAt(due);
     }
 
@@ -229,15 +254,23 @@ final class TcpSender {
                 arrive(flights.removeFirst());
             }
             congestion.arrived(until, count);
-            due = Kronos.currentTime() + timeout.nanos();
-            connection.wakeAt(due);
+            stalledSince = NEVER;
+            expectAnswer();
         }
         if (beyond.length > 0) {
             arrive(beyond);
         }
         if (flights.isEmpty()) {
             due = NEVER;
+            stalledSince = unsent.size() == 0 ? NEVER : stalledSince;
         }
+        Invariants.check(acknowledged <= next, "TCP never has more acknowledged than sent");
+        Invariants.check(
+                inFlight >= 0
+                        && inFlight <= next - (flights.isEmpty() ? next : flights.getFirst().from)
+                        && lost >= 0
+                        && lost <= flights.size(),
+                "the bytes in flight and the lost segments are among the unacknowledged ones");
         transmit();
     }
 
@@ -305,7 +338,7 @@ final class TcpSender {
         if (silentSince == NEVER) {
             silentSince = flights.isEmpty() ? now : flights.getFirst().sentAt;
         }
-        if (now - silentSince >= patience) {
+        if (now - silentSince >= patience || now - stalledSince >= connection.userTimeout()) {
             due = NEVER;
             return false;
         }

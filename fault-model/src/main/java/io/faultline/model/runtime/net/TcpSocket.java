@@ -1,19 +1,21 @@
 package io.faultline.model.runtime.net;
 
-import static io.faultline.jdk.Errno.EADDRINUSE;
-import static io.faultline.jdk.Errno.EADDRNOTAVAIL;
-import static io.faultline.jdk.Errno.EAGAIN;
-import static io.faultline.jdk.Errno.EALREADY;
-import static io.faultline.jdk.Errno.EINPROGRESS;
-import static io.faultline.jdk.Errno.EINVAL;
-import static io.faultline.jdk.Errno.EISCONN;
-import static io.faultline.jdk.Errno.ENETUNREACH;
-import static io.faultline.jdk.Errno.ENOTCONN;
-import static io.faultline.jdk.Errno.EPIPE;
+import static io.faultline.linux.Errno.EADDRINUSE;
+import static io.faultline.linux.Errno.EADDRNOTAVAIL;
+import static io.faultline.linux.Errno.EAGAIN;
+import static io.faultline.linux.Errno.EALREADY;
+import static io.faultline.linux.Errno.ECONNABORTED;
+import static io.faultline.linux.Errno.EINPROGRESS;
+import static io.faultline.linux.Errno.EINVAL;
+import static io.faultline.linux.Errno.EISCONN;
+import static io.faultline.linux.Errno.ENETUNREACH;
+import static io.faultline.linux.Errno.ENOTCONN;
+import static io.faultline.linux.Errno.EPIPE;
 
-import io.faultline.jdk.Address;
-import io.faultline.jdk.TcpCalls;
-import io.faultline.model.runtime.net.SocketOptionValues.Option;
+import io.faultline.linux.Address;
+import io.faultline.linux.TcpCalls;
+import io.faultline.linux.TcpInfo;
+import io.faultline.linux.abi.SocketOption;
 
 import java.util.concurrent.TimeUnit;
 
@@ -23,6 +25,13 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
 
     private final NetworkStack stack;
     private Address local = new Address(Address.ANY, 0);
+
+    /// The address from `bind`, to which it returns after a failed `connect`.
+    private Address bound = local;
+
+    /// Whether `connect` has not yet reported the outcome of the handshake.
+    private boolean isConnectPending;
+
     private AcceptQueue listener;
     private TcpConnection connection;
     private boolean hasEnded;
@@ -62,6 +71,7 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
             return -EADDRINUSE;
         }
         local = new Address(host, chosen);
+        bound = local;
         stack.tcpPorts().take(chosen, this);
         return 0;
     }
@@ -98,7 +108,7 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
     @Override
     public int connect(int host, int port) {
         if (connection != null) {
-            return connection.isConnecting() ? -EALREADY : -EISCONN;
+            return connectAgain();
         }
         if (listener != null) {
             return -EISCONN;
@@ -126,7 +136,47 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
         stack.add(connection);
         stack.tried(remote, true);
         connection.connect();
+        isConnectPending = true;
         return -EINPROGRESS;
+    }
+
+    /// The first call after the handshake reports its outcome. After a failure, the socket can
+    /// connect anew (`__inet_stream_connect`).
+    private int connectAgain() {
+        if (connection.isConnecting() || !isConnectPending) {
+            return connection.isConnecting() ? -EALREADY : -EISCONN;
+        }
+        isConnectPending = false;
+        if (!connection.isOver()) {
+            return 0;
+        }
+        int error = connection.takeError();
+        connection.tell(() -> {});
+        connection = null;
+        hasEnded = false;
+        readsNoMore = false;
+        returnToBoundPort();
+        return error == 0 ? -ECONNABORTED : -error;
+    }
+
+    private void returnToBoundPort() {
+        local = bound;
+        if (local.port() != 0) {
+            stack.tcpPorts().take(local.port(), this);
+        }
+    }
+
+    @Override
+    public int takeError() {
+        return connection == null ? 0 : connection.takeError();
+    }
+
+    @Override
+    public TcpInfo info() {
+        if (listener != null) {
+            return TcpInfo.unconnected(TcpInfo.State.LISTEN, listener.size());
+        }
+        return connection == null ? TcpInfo.unconnected(TcpInfo.State.CLOSE, 0) : connection.info();
     }
 
     @Override
@@ -189,6 +239,15 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
 
     @Override
     public int shutdown(boolean reading, boolean writing) {
+        if (listener != null) {
+            if (reading) {
+                stack.remove(listener);
+                listener = null;
+                returnToBoundPort();
+                changed();
+            }
+            return 0;
+        }
         if (connection == null || connection.isConnecting()) {
             return -ENOTCONN;
         }
@@ -217,7 +276,7 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
             return OUT | HANGUP;
         }
         if (connection.error() != 0) {
-            return IN | OUT | ERROR | HANGUP;
+            return IN | OUT | ERROR | HANGUP | PEER_CLOSED;
         }
         if (connection.isConnecting()) {
             return 0;
@@ -226,12 +285,14 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
         boolean ended = hasEnded || connection.isOver();
         return (ends || connection.available() > 0 ? IN : 0)
                 | (ended || connection.hasRoom() ? OUT : 0)
+                | (ends ? PEER_CLOSED : 0)
                 | (ends && ended ? HANGUP : 0);
     }
 
     @Override
     public int option(int level, int option) {
-        if (connection != null && Option.TCP_QUICKACK.is(level, option)) {
+        if (connection != null
+                && SocketOption.TCP_QUICKACK.number() == SocketOption.key(level, option)) {
             return connection.acknowledgesAtOnce() ? 1 : 0;
         }
         return super.option(level, option);
@@ -241,7 +302,7 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
     public int setOption(int level, int option, int value) {
         int result = super.setOption(level, option, value);
         if (connection != null) {
-            if (Option.TCP_QUICKACK.is(level, option)) {
+            if (SocketOption.TCP_QUICKACK.number() == SocketOption.key(level, option)) {
                 connection.acknowledgeAtOnce(value != 0);
             }
             connection.optionsChanged();
@@ -268,7 +329,7 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
         if (listener != null) {
             stack.remove(listener);
         } else if (connection != null) {
-            connection.close(options().get(Option.SO_LINGER) == 0);
+            connection.close(options().get(SocketOption.SO_LINGER) == 0);
             if (linger() > 0) {
                 connection.tell(this::changed);
             }
@@ -281,6 +342,6 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
     public long linger() {
         return connection == null || connection.isFlushed()
                 ? 0
-                : TimeUnit.SECONDS.toNanos(Math.max(0, options().get(Option.SO_LINGER)));
+                : TimeUnit.SECONDS.toNanos(Math.max(0, options().get(SocketOption.SO_LINGER)));
     }
 }

@@ -1,19 +1,19 @@
 package io.faultline.model.runtime.net;
 
-import static io.faultline.jdk.Errno.EACCES;
-import static io.faultline.jdk.Errno.EADDRINUSE;
-import static io.faultline.jdk.Errno.EADDRNOTAVAIL;
-import static io.faultline.jdk.Errno.EAGAIN;
-import static io.faultline.jdk.Errno.ECONNREFUSED;
-import static io.faultline.jdk.Errno.EDESTADDRREQ;
-import static io.faultline.jdk.Errno.EINVAL;
-import static io.faultline.jdk.Errno.EMSGSIZE;
-import static io.faultline.jdk.Errno.ENETUNREACH;
+import static io.faultline.linux.Errno.EACCES;
+import static io.faultline.linux.Errno.EADDRINUSE;
+import static io.faultline.linux.Errno.EADDRNOTAVAIL;
+import static io.faultline.linux.Errno.EAGAIN;
+import static io.faultline.linux.Errno.ECONNREFUSED;
+import static io.faultline.linux.Errno.EDESTADDRREQ;
+import static io.faultline.linux.Errno.EINVAL;
+import static io.faultline.linux.Errno.EMSGSIZE;
+import static io.faultline.linux.Errno.ENETUNREACH;
 
-import io.faultline.jdk.Address;
-import io.faultline.jdk.UdpCalls;
+import io.faultline.linux.Address;
+import io.faultline.linux.UdpCalls;
+import io.faultline.linux.abi.SocketOption;
 import io.faultline.model.network.SocketMessage.Datagram;
-import io.faultline.model.runtime.net.SocketOptionValues.Option;
 
 import java.util.ArrayDeque;
 import java.util.HashSet;
@@ -34,6 +34,11 @@ final class UdpSocket extends SimulatedSocket implements UdpCalls, PortTable.Hol
 
     /// The payload that fits into one Ethernet frame.
     private static final int LARGEST_UNFRAGMENTED = 1472;
+
+    /// The first and the last value of `IP_MTU_DISCOVER` that forbids fragments.
+    private static final int IP_PMTUDISC_DO = 2;
+
+    private static final int IP_PMTUDISC_INTERFACE = 4;
 
     private final NetworkStack stack;
     private final ArrayDeque<Datagram> arrived = new ArrayDeque<>();
@@ -111,12 +116,16 @@ final class UdpSocket extends SimulatedSocket implements UdpCalls, PortTable.Hol
         if (error != 0) {
             return -takeError();
         }
-        boolean mustFit = options().has(Option.IP_MTU_DISCOVER) && !stack.has(to.host());
+        int discovery = options().get(SocketOption.IP_MTU_DISCOVER);
+        boolean mustFit =
+                discovery >= IP_PMTUDISC_DO
+                        && discovery <= IP_PMTUDISC_INTERFACE
+                        && !stack.has(to.host());
         if (length > (mustFit ? LARGEST_UNFRAGMENTED : LARGEST)) {
             return -EMSGSIZE;
         }
         if (to.host() == Address.BROADCAST) {
-            return options().has(Option.SO_BROADCAST) ? -ENETUNREACH : -EACCES;
+            return options().has(SocketOption.SO_BROADCAST) ? -ENETUNREACH : -EACCES;
         }
         int bound = bindIfNeeded();
         if (bound < 0) {
@@ -163,7 +172,8 @@ final class UdpSocket extends SimulatedSocket implements UdpCalls, PortTable.Hol
         return arrived.isEmpty() ? 0 : arrived.getFirst().bytes().length;
     }
 
-    private int takeError() {
+    @Override
+    public int takeError() {
         int taken = error;
         error = 0;
         return taken;
@@ -188,7 +198,7 @@ final class UdpSocket extends SimulatedSocket implements UdpCalls, PortTable.Hol
 
     void arrives(Datagram datagram) {
         int size = datagram.bytes().length + HEAD;
-        int chosen = options().get(Option.SO_RCVBUF);
+        int chosen = options().get(SocketOption.SO_RCVBUF);
         int room = chosen > 0 ? 2 * chosen : ROOM;
         if (used + size <= room) {
             used += size;

@@ -2,14 +2,14 @@ package io.faultline.model.runtime.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.jdk.Address;
-import io.faultline.jdk.TcpCalls;
 import io.faultline.kernel.random.Exponential;
+import io.faultline.linux.Address;
+import io.faultline.linux.TcpCalls;
+import io.faultline.linux.abi.SocketOption;
 import io.faultline.model.Probability;
 import io.faultline.model.fault.MessageDuplication;
 import io.faultline.model.fault.Selector;
 import io.faultline.model.observation.SocketObserved.ConnectionFailed;
-import io.faultline.model.runtime.net.SocketOptionValues.Option;
 
 import org.junit.jupiter.api.Test;
 
@@ -102,8 +102,11 @@ class DuplicatedSegmentsTest {
         var ends = lan.connection();
         for (var end : ends) {
             for (var option :
-                    List.of(Option.TCP_KEEPIDLE, Option.TCP_KEEPINTVL, Option.SO_KEEPALIVE)) {
-                lan.now(() -> end.setOption(option.level, option.number, 1));
+                    List.of(
+                            SocketOption.TCP_KEEPIDLE,
+                            SocketOption.TCP_KEEPINTVL,
+                            SocketOption.SO_KEEPALIVE)) {
+                lan.now(() -> end.setOption(option.level.number, option.option, 1));
             }
         }
         converse(ends, 10);

@@ -1,14 +1,14 @@
 package io.faultline.model.runtime.net;
 
-import io.faultline.jdk.Address;
-import io.faultline.jdk.TcpCalls;
 import io.faultline.kernel.random.Distribution;
+import io.faultline.linux.Address;
+import io.faultline.linux.TcpCalls;
+import io.faultline.linux.abi.SocketOption;
 import io.faultline.model.Bytes;
 import io.faultline.model.Probability;
 import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
 import io.faultline.model.fault.Fault;
-import io.faultline.model.runtime.net.SocketOptionValues.Option;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -91,7 +91,8 @@ final class Lan {
     TcpCalls listener(int machine) {
         return now(() -> {
             var socket = machine(machine).tcp();
-            socket.setOption(Option.SO_REUSEADDR.level, Option.SO_REUSEADDR.number, 1);
+            socket.setOption(
+                    SocketOption.SO_REUSEADDR.level.number, SocketOption.SO_REUSEADDR.option, 1);
             socket.bind(Address.ANY, PORT);
             socket.listen(50);
             return socket;

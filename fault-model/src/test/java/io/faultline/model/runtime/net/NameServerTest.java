@@ -6,7 +6,7 @@ import static io.faultline.model.runtime.net.Hosts.printed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.jdk.Address;
+import io.faultline.linux.Address;
 import io.faultline.model.Settings;
 import io.faultline.model.TestRun;
 import io.faultline.model.fault.AddressChange;

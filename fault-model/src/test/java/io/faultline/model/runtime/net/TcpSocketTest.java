@@ -1,22 +1,23 @@
 package io.faultline.model.runtime.net;
 
-import static io.faultline.jdk.Errno.EADDRINUSE;
-import static io.faultline.jdk.Errno.EADDRNOTAVAIL;
-import static io.faultline.jdk.Errno.EAGAIN;
-import static io.faultline.jdk.Errno.ECONNREFUSED;
-import static io.faultline.jdk.Errno.ECONNRESET;
-import static io.faultline.jdk.Errno.EPIPE;
-import static io.faultline.jdk.Errno.ETIMEDOUT;
-import static io.faultline.jdk.SocketCalls.HANGUP;
-import static io.faultline.jdk.SocketCalls.IN;
-import static io.faultline.jdk.SocketCalls.OUT;
+import static io.faultline.linux.Errno.EADDRINUSE;
+import static io.faultline.linux.Errno.EADDRNOTAVAIL;
+import static io.faultline.linux.Errno.EAGAIN;
+import static io.faultline.linux.Errno.ECONNREFUSED;
+import static io.faultline.linux.Errno.ECONNRESET;
+import static io.faultline.linux.Errno.EPIPE;
+import static io.faultline.linux.Errno.ETIMEDOUT;
+import static io.faultline.linux.SocketCalls.HANGUP;
+import static io.faultline.linux.SocketCalls.IN;
+import static io.faultline.linux.SocketCalls.OUT;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.jdk.Address;
-import io.faultline.jdk.TcpCalls;
 import io.faultline.kernel.random.Constant;
 import io.faultline.kernel.random.Uniform;
+import io.faultline.linux.Address;
+import io.faultline.linux.TcpCalls;
+import io.faultline.linux.abi.SocketOption;
 import io.faultline.model.Bytes;
 import io.faultline.model.Probability;
 import io.faultline.model.cluster.NodeId;
@@ -29,7 +30,6 @@ import io.faultline.model.fault.Selector;
 import io.faultline.model.observation.Observed.MessageDropped;
 import io.faultline.model.observation.SocketObserved;
 import io.faultline.model.observation.SocketObserved.BytesReceived;
-import io.faultline.model.runtime.net.SocketOptionValues.Option;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -251,7 +251,11 @@ class TcpSocketTest {
     void keepAliveFindsOutThatTheOtherIsGone() {
         var lan = Lan.of(2, 10).during(1000, 100_000_000, cutOff(1));
         var ends = lan.connection();
-        lan.now(() -> ends[0].setOption(Option.SO_KEEPALIVE.level, Option.SO_KEEPALIVE.number, 1));
+        lan.now(() ->
+                ends[0].setOption(
+                        SocketOption.SO_KEEPALIVE.level.number,
+                        SocketOption.SO_KEEPALIVE.option,
+                        1));
         lan.pass(7_200_000 + 9 * 75_000 - lan.now());
         assertThat(lan.read(ends[0])).isEqualTo("" + -EAGAIN);
         lan.pass(100);
@@ -259,8 +263,12 @@ class TcpSocketTest {
     }
 
     private static void keepAliveEverySecond(Lan lan, TcpCalls socket) {
-        for (var option : List.of(Option.TCP_KEEPIDLE, Option.TCP_KEEPINTVL, Option.SO_KEEPALIVE)) {
-            lan.now(() -> socket.setOption(option.level, option.number, 1));
+        for (var option :
+                List.of(
+                        SocketOption.TCP_KEEPIDLE,
+                        SocketOption.TCP_KEEPINTVL,
+                        SocketOption.SO_KEEPALIVE)) {
+            lan.now(() -> socket.setOption(option.level.number, option.option, 1));
         }
     }
 
@@ -336,7 +344,8 @@ class TcpSocketTest {
         var lan = Lan.of(2, 10);
         lan.listener(1);
         var second = lan.machine(1).tcp();
-        second.setOption(Option.SO_REUSEADDR.level, Option.SO_REUSEADDR.number, 1);
+        second.setOption(
+                SocketOption.SO_REUSEADDR.level.number, SocketOption.SO_REUSEADDR.option, 1);
         assertThat(second.bind(Address.ANY, Lan.PORT)).isEqualTo(-EADDRINUSE);
         assertThat(second.bind(Address.ANY, 81)).isZero();
         assertThat(second.bind(lan.machine(0).address(), 82)).isNegative();
@@ -357,7 +366,8 @@ class TcpSocketTest {
         lan.pass(20);
         assertThat(lan.machine(1).tcp().bind(Address.ANY, Lan.PORT)).isEqualTo(-EADDRINUSE);
         var shares = lan.machine(1).tcp();
-        shares.setOption(Option.SO_REUSEADDR.level, Option.SO_REUSEADDR.number, 1);
+        shares.setOption(
+                SocketOption.SO_REUSEADDR.level.number, SocketOption.SO_REUSEADDR.option, 1);
         assertThat(shares.bind(Address.ANY, Lan.PORT)).isZero();
         shares.close();
         lan.pass(60_000);
@@ -467,7 +477,9 @@ class TcpSocketTest {
         var ends = lan.connection();
         lan.now(() ->
                 ends[0].setOption(
-                        Option.TCP_NODELAY.level, Option.TCP_NODELAY.number, noDelay ? 1 : 0));
+                        SocketOption.TCP_NODELAY.level.number,
+                        SocketOption.TCP_NODELAY.option,
+                        noDelay ? 1 : 0));
         long took = 0;
         for (int i = 0; i < 20; i++) {
             long began = lan.now();

@@ -1,20 +1,20 @@
 package io.faultline.model.runtime.net;
 
-import static io.faultline.jdk.Errno.EACCES;
-import static io.faultline.jdk.Errno.EADDRINUSE;
-import static io.faultline.jdk.Errno.EAGAIN;
-import static io.faultline.jdk.Errno.ECONNREFUSED;
-import static io.faultline.jdk.Errno.EMSGSIZE;
+import static io.faultline.linux.Errno.EACCES;
+import static io.faultline.linux.Errno.EADDRINUSE;
+import static io.faultline.linux.Errno.EAGAIN;
+import static io.faultline.linux.Errno.ECONNREFUSED;
+import static io.faultline.linux.Errno.EMSGSIZE;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.faultline.jdk.Address;
-import io.faultline.jdk.SocketCalls;
-import io.faultline.jdk.UdpCalls;
 import io.faultline.kernel.random.Constant;
 import io.faultline.kernel.random.Uniform;
-import io.faultline.model.runtime.net.SocketOptionValues.Option;
+import io.faultline.linux.Address;
+import io.faultline.linux.SocketCalls;
+import io.faultline.linux.UdpCalls;
+import io.faultline.linux.abi.SocketOption;
 
 import org.junit.jupiter.api.Test;
 
@@ -174,7 +174,10 @@ class UdpSocketTest {
         assertThat(received(other)).isEmpty();
 
         member.join(group.host(), false);
-        sender.setOption(Option.IP_MULTICAST_LOOP.level, Option.IP_MULTICAST_LOOP.number, 0);
+        sender.setOption(
+                SocketOption.IP_MULTICAST_LOOP.level.number,
+                SocketOption.IP_MULTICAST_LOOP.option,
+                0);
         lan.now(() -> sender.send(new byte[] {8}, 0, 1, group));
         lan.pass(10);
         assertThat(received(sender)).isEmpty();

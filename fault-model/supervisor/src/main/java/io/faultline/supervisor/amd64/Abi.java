@@ -18,6 +18,7 @@ public final class Abi {
     /// An address at which neither Linux nor common allocators place memory.
     public static final long FREE_ADDRESS = 0x2000_0000_0000L;
 
+    public static final int O_DIRECT = 0x4000;
     public static final int O_DIRECTORY = 0x1_0000;
     public static final int O_NOFOLLOW = 0x2_0000;
 
@@ -42,7 +43,7 @@ public final class Abi {
 
     /// The fields of `struct stat` that the simulation uses.
     ///
-    /// @param modified in nanoseconds since 1970; it also stands for the time of the last access
+    /// @param modified in nanoseconds since 1970
     /// @param changed the time of the last change of the content or the attributes
     public record Stat(
             long device,
@@ -52,7 +53,8 @@ public final class Abi {
             int owner,
             long size,
             long modified,
-            long changed) {
+            long changed,
+            long accessed) {
 
         public Stat(
                 long device,
@@ -62,7 +64,7 @@ public final class Abi {
                 int owner,
                 long size,
                 long modified) {
-            this(device, inode, links, mode, owner, size, modified, modified);
+            this(device, inode, links, mode, owner, size, modified, modified, modified);
         }
 
         public static Stat decode(ByteBuffer stat) {
@@ -85,8 +87,8 @@ public final class Abi {
                     .putInt(owner)
                     .putInt(owner);
             stat.position(48).putLong(size).putLong(PAGE).putLong(Math.ceilDiv(size, BLOCK));
-            for (long time : new long[] {modified, modified, changed}) {
-                stat.putLong(time / SECOND).putLong(time % SECOND);
+            for (long time : new long[] {accessed, modified, changed}) {
+                stat.putLong(Math.floorDiv(time, SECOND)).putLong(Math.floorMod(time, SECOND));
             }
             return stat;
         }

@@ -11,8 +11,11 @@ public final class Instructions {
 
     static final int RDTSCP_LENGTH = 3;
 
-    /// How many bytes [#timestampReadLength] needs.
-    public static final int LOOKAHEAD = 3;
+    /// The length of the longest instruction.
+    public static final int LONGEST = 15;
+
+    /// The size of the code of [#countingJump].
+    public static final int COUNTING_JUMP_SIZE = 32;
 
     private static final byte[] SYSCALL = {0x0F, 0x05};
     private static final byte[] RDTSC = {0x0F, 0x31};
@@ -55,6 +58,27 @@ public final class Instructions {
                 58              pop rax
                 c3              ret
                 """);
+    }
+
+    /// Code that counts down a budget, makes the call [SystemCall#CLOCK_SPIN] when that is used up,
+    /// and jumps to a function with the arguments unchanged.
+    ///
+    /// @param address where the code will be
+    public static byte[] countingJump(long address, long budget, long function) {
+        var code =
+                assemble(
+"""
+48ff0d00000000  dec qword [budget]
+7907            jns .jump
+b8e8030000      mov eax, CLOCK_SPIN
+0f05            syscall
+ff2500000000    .jump: jmp [the word that follows]
+""");
+        return Abi.struct(COUNTING_JUMP_SIZE)
+                .put(code)
+                .putLong(function)
+                .putInt(3, (int) (budget - address - 7))
+                .array();
     }
 
     /// The bytes of a listing whose lines begin with hexadecimal code.

@@ -19,6 +19,10 @@ public final class Registers {
     /// `rdi`, `rsi`, `rdx`, `r10`, `r8` and `r9`.
     private static final int[] ARGUMENTS = {14, 13, 12, 7, 9, 8};
 
+    /// The general registers, in the order in which instructions number them.
+    private static final int[] GENERAL = {10, 11, 12, 5, 19, 4, 13, 14, 9, 8, 7, 6, 3, 2, 1, 0};
+
+    private static final int FS_BASE = 21;
     private static final int NO_CALL = -1;
 
     private final long[] words;
@@ -55,6 +59,15 @@ public final class Registers {
 
     public long instructionPointer() {
         return words[RIP];
+    }
+
+    long general(int number) {
+        return words[GENERAL[number]];
+    }
+
+    /// The base of thread-local variables.
+    long threadPointer() {
+        return words[FS_BASE];
     }
 
     public long stackPointer() {

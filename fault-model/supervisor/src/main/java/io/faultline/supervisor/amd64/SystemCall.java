@@ -352,7 +352,7 @@ public enum SystemCall {
     PROCESS_MRELEASE(448),
     FUTEX_WAITV(449),
     SET_MEMPOLICY_HOME_NODE(450),
-    /// Not a call of Linux: the [Vdso] makes it when a thread has used up its clock reads.
+    /// Not a call of Linux: a thread makes it when it has used up its clock reads or mutex locks.
     CLOCK_SPIN(1000),
     /// Any other number.
     UNKNOWN(1001);

@@ -1,7 +1,8 @@
 package io.faultline.supervisor.file;
 
-import io.faultline.jdk.Errno;
-import io.faultline.supervisor.ptrace.ErrnoException;
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
+import io.faultline.linux.OpenFlags;
 
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
@@ -11,6 +12,8 @@ import java.util.function.IntFunction;
 public final class Device extends OpenFileDescription {
     /// The maximum number of bytes that one read returns.
     private static final int LONGEST_READ = 1 << 20;
+
+    private static final IntFunction<byte[]> ZEROS = byte[]::new;
 
     private final FileType type;
     private final IntFunction<byte[]> source;
@@ -42,6 +45,27 @@ public final class Device extends OpenFileDescription {
         return new Device(FileType.REGULAR, flags, _ -> new byte[0], sink);
     }
 
+    /// `/dev/zero`.
+    public static Device zero(int flags) {
+        return reading(flags, ZEROS);
+    }
+
+    /// `/dev/full`.
+    public static Device full(int flags) {
+        return new Device(
+                FileType.DEVICE,
+                flags,
+                byte[]::new,
+                _ -> {
+                    throw new ErrnoException(Errno.ENOSPC);
+                });
+    }
+
+    /// Whether a mapping of it is anonymous memory.
+    public static boolean isZero(OpenFileDescription description) {
+        return description instanceof Device device && device.source.equals(ZEROS);
+    }
+
     /// Whether `ftruncate` and `fsync` succeed, without an effect.
     public static boolean isLog(OpenFileDescription description) {
         return description instanceof Device device && device.type == FileType.REGULAR;
@@ -50,6 +74,16 @@ public final class Device extends OpenFileDescription {
     @Override
     public int ready() {
         return type == FileType.PIPE ? OUT : IN | OUT;
+    }
+
+    @Override
+    boolean isPollable() {
+        return type == FileType.PIPE;
+    }
+
+    @Override
+    public int available() {
+        return type == FileType.DEVICE ? super.available() : 0;
     }
 
     @Override

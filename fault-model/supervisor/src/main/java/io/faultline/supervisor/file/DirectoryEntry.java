@@ -1,6 +1,7 @@
 package io.faultline.supervisor.file;
 
 import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.ptrace.GuestText;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +31,7 @@ record DirectoryEntry(String name, long inode, byte type) {
 
     /// @param next the position of the following entry
     byte[] encode(long next) {
-        var bytes = name.getBytes(StandardCharsets.UTF_8);
+        var bytes = GuestText.encode(name);
         int length = Math.ceilDiv(NAME + bytes.length + 1, Long.BYTES) * Long.BYTES;
         return Abi.struct(length)
                 .putLong(inode)

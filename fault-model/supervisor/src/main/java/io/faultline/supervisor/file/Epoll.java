@@ -1,7 +1,8 @@
 package io.faultline.supervisor.file;
 
-import io.faultline.jdk.Errno;
-import io.faultline.supervisor.ptrace.ErrnoException;
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
+import io.faultline.linux.OpenFlags;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,7 +28,7 @@ public final class Epoll extends OpenFileDescription {
     private static final class Interest {
         private final Key key;
         private final Event wanted;
-        private long reportedChanges = UNREPORTED;
+        private long reportedEdges = UNREPORTED;
 
         Interest(Key key, Event wanted) {
             this.key = key;
@@ -37,13 +38,11 @@ public final class Epoll extends OpenFileDescription {
         int pending() {
             var description = key.description;
             boolean isSpent =
-                    reportedChanges != UNREPORTED
+                    reportedEdges != UNREPORTED
                             && (OpenFlags.has(wanted.events, ONE_SHOT)
                                     || OpenFlags.has(wanted.events, EDGE_TRIGGERED)
-                                            && reportedChanges == description.changes());
-            return isSpent || !description.isOpen()
-                    ? 0
-                    : description.ready() & (wanted.events | ERROR | HANGUP);
+                                            && reportedEdges == description.edges(wanted.events));
+            return isSpent || !description.isOpen() ? 0 : description.poll(wanted.events);
         }
     }
 
@@ -52,12 +51,32 @@ public final class Epoll extends OpenFileDescription {
     }
 
     public void add(int number, OpenFileDescription description, Event wanted) {
-        ErrnoException.failIf(description instanceof OpenFile, Errno.EPERM);
+        ErrnoException.failIf(!description.isPollable(), Errno.EPERM);
         ErrnoException.failIf(description == this, Errno.EINVAL);
+        ErrnoException.failIf(
+                description instanceof Epoll inner && inner.watches(this), Errno.ELOOP);
         var key = new Key(number, description);
         ErrnoException.failIf(
                 interests.putIfAbsent(key, new Interest(key, wanted)) != null, Errno.EEXIST);
         changed();
+    }
+
+    private boolean watches(Epoll other) {
+        return interests.keySet().stream()
+                .anyMatch(it ->
+                        it.description instanceof Epoll inner
+                                && inner.isOpen()
+                                && (inner == other || inner.watches(other)));
+    }
+
+    /// An edge of a watched description is an edge of this one, for an outer `epoll`.
+    @Override
+    long edges(int wanted) {
+        long edges = super.edges(wanted);
+        for (var interest : interests.values()) {
+            edges += interest.key.description.edges(interest.wanted.events);
+        }
+        return edges;
     }
 
     public void modify(int number, OpenFileDescription description, Event wanted) {
@@ -90,7 +109,7 @@ public final class Epoll extends OpenFileDescription {
             int pending = events.size() < limit ? interest.pending() : 0;
             if (pending != 0) {
                 events.add(new Event(pending, interest.wanted.data));
-                interest.reportedChanges = interest.key.description.changes();
+                interest.reportedEdges = interest.key.description.edges(interest.wanted.events);
                 reported.add(interest);
             }
         }

@@ -1,12 +1,16 @@
 package io.faultline.supervisor.file;
 
-import io.faultline.jdk.Errno;
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
+import io.faultline.linux.OpenFlags;
 import io.faultline.supervisor.amd64.Abi;
-import io.faultline.supervisor.ptrace.ErrnoException;
 
 /// A simulated `eventfd(2)` for native guests: a 64-bit counter that is readable while non-zero. It
 /// also serves as the expiration counter of a `timerfd`.
 public class EventCounter extends OpenFileDescription {
+    /// The largest unsigned value that it holds.
+    private static final long MOST = -2;
+
     private final boolean isSemaphore;
     private long count;
 
@@ -18,7 +22,7 @@ public class EventCounter extends OpenFileDescription {
 
     @Override
     public int ready() {
-        return count == 0 ? OUT : IN | OUT;
+        return (count == 0 ? 0 : IN) | (count == MOST ? 0 : OUT);
     }
 
     @Override
@@ -27,19 +31,23 @@ public class EventCounter extends OpenFileDescription {
         ErrnoException.failIf(count == 0, Errno.EAGAIN);
         long taken = isSemaphore ? 1 : count;
         count -= taken;
+        changed(OUT);
         return Abi.struct(Long.BYTES).putLong(taken).array();
     }
 
     @Override
     public int write(byte[] data) {
         ErrnoException.failIf(data.length < Long.BYTES, Errno.EINVAL);
-        add(Abi.struct(data).getLong());
+        long events = Abi.struct(data).getLong();
+        ErrnoException.failIf(events == -1, Errno.EINVAL);
+        ErrnoException.failIf(Long.compareUnsigned(events, MOST - count) > 0, Errno.EAGAIN);
+        add(events);
         return Long.BYTES;
     }
 
     public final void add(long events) {
         count += events;
-        changed();
+        changed(IN);
     }
 
     public final void reset() {

@@ -3,14 +3,24 @@ package io.faultline.supervisor.file;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /// The simulated metadata of one inode: a deterministic inode number and virtual timestamps, which
-/// native guests see instead of the real ones, and the file's advisory locks.
+/// native guests see instead of the real ones, and the file's extended attributes and advisory
+/// locks.
 public final class FileNode {
     private final long number;
     private final List<Lock> locks = new ArrayList<>(0);
     private long modified;
     private long changed;
+    private long accessed;
+
+    /// For a socket or FIFO, its type; else null.
+    private FileType special;
+
+    private SortedMap<String, byte[]> attributes;
 
     /// A lock on the bytes from `from` up to `to`.
     ///
@@ -30,6 +40,7 @@ public final class FileNode {
         this.number = number;
         this.modified = modified;
         this.changed = modified;
+        this.accessed = modified;
     }
 
     public long number() {
@@ -44,20 +55,42 @@ public final class FileNode {
         return changed;
     }
 
+    long accessed() {
+        return accessed;
+    }
+
+    Optional<FileType> special() {
+        return Optional.ofNullable(special);
+    }
+
+    void setSpecial(FileType type) {
+        special = type;
+    }
+
+    /// Its extended attributes, by name.
+    public SortedMap<String, byte[]> extendedAttributes() {
+        if (attributes == null) {
+            attributes = new TreeMap<>();
+        }
+        return attributes;
+    }
+
     /// Records a change of the file's content.
     ///
     /// @param now in nanoseconds since 1970
     void touch(long now) {
-        setModified(now, now);
+        modified = now;
+        changed = now;
     }
 
     void touchAttributes(long now) {
         changed = now;
     }
 
-    void setModified(long time, long now) {
-        modified = time;
-        changed = now;
+    /// Sets the times that are present.
+    public void setTimes(OptionalLong access, OptionalLong modification) {
+        accessed = access.orElse(accessed);
+        modified = modification.orElse(modified);
     }
 
     /// A lock of another owner that prevents this one.
@@ -72,7 +105,23 @@ public final class FileNode {
 
     public void lock(Lock wanted) {
         unlock(wanted);
-        locks.add(wanted);
+        var merged = wanted;
+        for (var held : List.copyOf(locks)) {
+            if (held.owner == wanted.owner
+                    && held.isFlock == wanted.isFlock
+                    && held.isExclusive == wanted.isExclusive
+                    && (held.to == wanted.from || held.from == wanted.to)) {
+                locks.remove(held);
+                merged =
+                        merged.within(
+                                Math.min(merged.from, held.from), Math.max(merged.to, held.to));
+            }
+        }
+        locks.add(merged);
+    }
+
+    public boolean holds(Lock lock) {
+        return locks.contains(lock);
     }
 
     /// Removes a range from its owner's locks.

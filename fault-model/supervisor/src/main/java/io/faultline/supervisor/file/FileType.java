@@ -1,6 +1,6 @@
 package io.faultline.supervisor.file;
 
-import io.faultline.jdk.Platform;
+import io.faultline.linux.HostFileSystem;
 import io.faultline.supervisor.amd64.Abi;
 import io.faultline.supervisor.ptrace.GuestLauncher;
 
@@ -27,13 +27,23 @@ public enum FileType {
     }
 
     /// As in `d_type` of a directory entry.
-    byte code() {
+    public byte code() {
         return (byte) code;
     }
 
     /// The status of a file of this type that is on no disk.
     public Abi.Stat stat(int permissions) {
+        return stat(permissions, 1);
+    }
+
+    Abi.Stat stat(int permissions, long inode) {
         return new Abi.Stat(
-                0, 1, 1, code << SHIFT | permissions, GuestLauncher.USER, 0, Platform.BEGINNING);
+                0,
+                inode,
+                1,
+                code << SHIFT | permissions,
+                GuestLauncher.USER,
+                0,
+                HostFileSystem.INITIAL_TIME);
     }
 }

@@ -1,8 +1,9 @@
 package io.faultline.supervisor.file;
 
-import io.faultline.jdk.Errno;
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
+import io.faultline.linux.OpenFlags;
 import io.faultline.supervisor.amd64.Abi;
-import io.faultline.supervisor.ptrace.ErrnoException;
 
 import java.util.List;
 import java.util.stream.Stream;

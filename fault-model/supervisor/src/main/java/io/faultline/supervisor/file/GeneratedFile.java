@@ -1,6 +1,7 @@
 package io.faultline.supervisor.file;
 
-import io.faultline.jdk.Platform;
+import io.faultline.linux.HostFileSystem;
+import io.faultline.linux.OpenFlags;
 import io.faultline.supervisor.amd64.Abi;
 
 import java.nio.charset.StandardCharsets;
@@ -31,6 +32,12 @@ public final class GeneratedFile extends SeekableFile {
     @Override
     public Abi.Stat stat() {
         return new Abi.Stat(
-                0, 1, 1, FileType.REGULAR.stat(READABLE).mode(), 0, size(), Platform.BEGINNING);
+                0,
+                1,
+                1,
+                FileType.REGULAR.stat(READABLE).mode(),
+                0,
+                size(),
+                HostFileSystem.INITIAL_TIME);
     }
 }

@@ -1,52 +1,62 @@
 package io.faultline.supervisor.file;
 
-import io.faultline.jdk.Disk;
-import io.faultline.jdk.Errno;
-import io.faultline.jdk.HostFileSystem;
-import io.faultline.jdk.Platform;
+import io.faultline.linux.Disk;
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
+import io.faultline.linux.FileOperations;
+import io.faultline.linux.HostFileSystem;
+import io.faultline.linux.OpenFlags;
+import io.faultline.linux.abi.Flag;
 import io.faultline.supervisor.amd64.Abi;
 import io.faultline.supervisor.amd64.SystemCall;
 import io.faultline.supervisor.file.MountTable.Location;
 import io.faultline.supervisor.file.MountTable.Mount;
-import io.faultline.supervisor.ptrace.ErrnoException;
 import io.faultline.supervisor.ptrace.GuestLauncher;
 import io.faultline.supervisor.ptrace.RealSystem;
 
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 
 /// The path-based file operations (open, stat, mkdir, rename, remove) of a simulated host's native
-/// guests. They are performed on real files, and each change is reported to the simulated disk,
-/// which decides what survives a crash.
+/// guests. They are performed on real files, through the [FileOperations] that Java programs use
+/// too.
 public final class GuestFileSystem {
-    private static final int AT_SYMLINK_NOFOLLOW = 0x100;
-    private static final int AT_REMOVEDIR = 0x200;
-    private static final int AT_EMPTY_PATH = 0x1000;
     private static final int PERMISSIONS = 0xFFF;
 
-    /// A Unix socket is an empty regular file with the sticky bit, which the disk model can handle.
-    private static final int STICKY = 0x200;
+    /// The disk model knows no special files. So a Unix socket is an empty regular file with the
+    /// sticky bit, and a FIFO has the set-user-ID bit as well.
+    private static final int SOCKET_MARK = 0x200;
+
+    private static final int FIFO_MARK = 0xA00;
 
     private static final int OWNER_READ = 0x100;
     private static final int OWNER_WRITE = 0x80;
+    private static final int OWNER_SEARCH = 0x40;
 
     private final RealSystem real;
     private final HostFiles files;
     private final MountTable mounts;
     private final Disk disk;
+    private final FileOperations operations;
+    private final FileEvents events = new FileEvents(this::entry);
     private final LongSupplier clock;
     private final Runnable listener;
+
+    /// The buffers of the FIFOs; looked up, never iterated.
+    private final Map<FileNode, Pipe> fifos = new HashMap<>();
 
     /// The real descriptors that it holds.
     private final Set<Long> descriptors = new HashSet<>();
 
     /// @param clock the time for timestamps, in nanoseconds since 1970
-    /// @param listener notified when closing a file has released a lock
+    /// @param listener notified when a lock is released, or an `inotify` event is queued
     public GuestFileSystem(
             RealSystem real,
             HostFiles files,
@@ -58,6 +68,7 @@ public final class GuestFileSystem {
         this.files = files;
         this.mounts = mounts;
         this.disk = disk;
+        this.operations = new FileOperations(disk, FileOperations.Caller.SIMULATOR);
         this.clock = clock;
         this.listener = listener;
     }
@@ -81,7 +92,7 @@ public final class GuestFileSystem {
                 RealSystem.AT_FDCWD,
                 real.path(path),
                 real.buffer(),
-                AT_SYMLINK_NOFOLLOW);
+                Flag.AT_SYMLINK_NOFOLLOW.bit());
     }
 
     private Abi.Stat realStat(String path) {
@@ -91,7 +102,11 @@ public final class GuestFileSystem {
 
     Abi.Stat realStat(long descriptor) {
         real.checked(
-                SystemCall.NEWFSTATAT, descriptor, real.path(""), real.buffer(), AT_EMPTY_PATH);
+                SystemCall.NEWFSTATAT,
+                descriptor,
+                real.path(""),
+                real.buffer(),
+                Flag.AT_EMPTY_PATH.bit());
         return Abi.Stat.decode(Abi.struct(real.buffered(Abi.STAT_SIZE)));
     }
 
@@ -102,7 +117,8 @@ public final class GuestFileSystem {
     /// Installed files keep their time, by which interpreters validate their caches.
     private FileNode node(Abi.Stat stat, Mount mount) {
         return files.node(
-                inode(stat), mount == Mount.INSTALLED ? stat.modified() : Platform.BEGINNING);
+                inode(stat),
+                mount == Mount.INSTALLED ? stat.modified() : HostFileSystem.INITIAL_TIME);
     }
 
     /// Replaces everything that depends on the real file system.
@@ -119,43 +135,81 @@ public final class GuestFileSystem {
                 mount.ordinal() + 1,
                 node.number(),
                 isDirectory ? 1 : links,
-                isSocket(stat)
-                        ? FileType.SOCKET.stat(stat.mode() & PERMISSIONS & ~STICKY).mode()
-                        : stat.mode(),
+                special(stat)
+                        .map(it -> it.stat(stat.mode() & PERMISSIONS & ~FIFO_MARK).mode())
+                        .orElse(stat.mode()),
                 isInstalled ? 0 : GuestLauncher.USER,
                 isDirectory ? Abi.PAGE : size,
                 node.modified(),
-                node.changed());
+                node.changed(),
+                node.accessed());
     }
 
-    private static boolean isSocket(Abi.Stat stat) {
+    private static Optional<FileType> special(Abi.Stat stat) {
         return FileType.REGULAR.isOf(stat)
-                && OpenFlags.has(stat.mode(), STICKY)
-                && stat.size() == 0;
+                        && OpenFlags.has(stat.mode(), SOCKET_MARK)
+                        && stat.size() == 0
+                ? Optional.of(
+                        (stat.mode() & FIFO_MARK) == FIFO_MARK ? FileType.PIPE : FileType.SOCKET)
+                : Optional.empty();
     }
 
-    /// Creates the file of a Unix socket.
-    public void makeSocket(Location location, int mode) {
-        open(location, OpenFlags.CREATE | OpenFlags.WRITE_ONLY, mode | STICKY).closed();
+    private static int mark(FileType type) {
+        return type == FileType.PIPE ? FIFO_MARK : type == FileType.SOCKET ? SOCKET_MARK : 0;
     }
 
-    /// As `open(2)`.
+    /// Creates an empty regular file, a Unix socket or a FIFO, as `mknod(2)`.
+    public void makeNode(Location location, FileType type, int mode) {
+        ErrnoException.failIf(exists(location), Errno.EEXIST);
+        create(
+                location,
+                mode | mark(type),
+                () ->
+                        operations.create(
+                                location.real(),
+                                () ->
+                                        real.call(
+                                                SystemCall.MKNODAT,
+                                                RealSystem.AT_FDCWD,
+                                                real.path(location.real()),
+                                                FileType.REGULAR.stat(mode).mode(),
+                                                0)));
+        if (type != FileType.REGULAR) {
+            handle(location).node().setSpecial(type);
+        }
+    }
+
+    /// The buffer of the FIFO at a location; empty for any other file.
+    public Optional<Pipe> fifo(Location location) {
+        if (location.mount() == Mount.INSTALLED || statAt(location.real()) != 0) {
+            return Optional.empty();
+        }
+        var stat = Abi.Stat.decode(Abi.struct(real.buffered(Abi.STAT_SIZE)));
+        return special(stat)
+                .filter(FileType.PIPE::equals)
+                .map(_ -> fifos.computeIfAbsent(node(stat, location.mount()), _ -> new Pipe()));
+    }
+
+    /// As `open(2)`, for a regular file or directory.
     ///
     /// @param mode of a new file, with the umask applied
     public OpenFile open(Location location, int flags, int mode) {
         boolean writes = (flags & OpenFlags.ACCESS_MODE) != OpenFlags.READ_ONLY;
-        boolean creates = OpenFlags.has(flags, OpenFlags.CREATE) && !exists(location);
+        boolean mayCreate = OpenFlags.has(flags, OpenFlags.CREATE);
+        boolean creates = mayCreate && !exists(location);
+        boolean isTemporary = OpenFlags.has(flags, OpenFlags.TEMPORARY);
         ErrnoException.failIf(
-                !creates
-                        && OpenFlags.has(flags, OpenFlags.CREATE)
-                        && OpenFlags.has(flags, OpenFlags.EXCLUSIVE),
-                Errno.EEXIST);
-        ErrnoException.failIf(OpenFlags.has(flags, OpenFlags.TEMPORARY), Errno.EOPNOTSUPP);
+                !creates && mayCreate && OpenFlags.has(flags, OpenFlags.EXCLUSIVE), Errno.EEXIST);
         if (writes) {
-            requireWritable(location);
+            requireWritable(location.mount());
         }
         files.copyFile(location.name());
-        int kept = flags & (OpenFlags.ACCESS_MODE | Abi.O_DIRECTORY | OpenFlags.PATH);
+        int kept =
+                flags
+                        & (OpenFlags.ACCESS_MODE
+                                | Abi.O_DIRECTORY
+                                | OpenFlags.PATH
+                                | OpenFlags.TEMPORARY);
         int passed =
                 kept
                         | Abi.O_NOFOLLOW
@@ -171,13 +225,24 @@ public final class GuestFileSystem {
                                 passed,
                                 mode);
         long descriptor =
-                creates ? create(location, mode, open) : ErrnoException.check(open.getAsLong());
+                creates
+                        ? create(
+                                location,
+                                mode,
+                                () -> operations.create(location.real(), open::getAsLong))
+                        : ErrnoException.check(open.getAsLong());
+        if (isTemporary) {
+            real.call(SystemCall.FCHMOD, descriptor, mode);
+            files.created(inode(realStat(descriptor)), now());
+        }
         var stat = realStat(descriptor);
-        if (!creates
-                && location.mount() != Mount.INSTALLED
-                && !OpenFlags.has(stat.mode(), writes ? OWNER_WRITE : OWNER_READ)) {
-            real.call(SystemCall.CLOSE, descriptor); // Root would not be refused.
-            throw new ErrnoException(Errno.EACCES);
+        int errno =
+                creates || isTemporary || location.mount() == Mount.INSTALLED
+                        ? 0
+                        : obstacle(stat, flags);
+        if (errno != 0) {
+            real.call(SystemCall.CLOSE, descriptor);
+            throw new ErrnoException(errno);
         }
         descriptors.add(descriptor);
         var file =
@@ -188,10 +253,29 @@ public final class GuestFileSystem {
                         stat,
                         node(stat, location.mount()),
                         location.mount());
+        file.signal(Inotify.IN_OPEN);
         if (writes && OpenFlags.has(flags, OpenFlags.TRUNCATE) && stat.size() > 0) {
             file.truncate(0);
         }
         return file;
+    }
+
+    /// Why an existing file cannot be opened, although the real kernel has done so; 0 if it can.
+    private static int obstacle(Abi.Stat stat, int flags) {
+        int access = flags & OpenFlags.ACCESS_MODE;
+        int needed =
+                (access == OpenFlags.WRITE_ONLY ? 0 : OWNER_READ)
+                        | (access == OpenFlags.READ_ONLY ? 0 : OWNER_WRITE);
+        if (OpenFlags.has(flags, OpenFlags.PATH)) {
+            return 0;
+        }
+        if (OpenFlags.has(flags, OpenFlags.CREATE) && FileType.DIRECTORY.isOf(stat)) {
+            return Errno.EISDIR;
+        }
+        if ((stat.mode() & needed) != needed) {
+            return Errno.EACCES;
+        }
+        return special(stat).isPresent() ? Errno.ENXIO : 0;
     }
 
     /// An unnamed file in memory, as from `memfd_create(2)`.
@@ -210,76 +294,114 @@ public final class GuestFileSystem {
 
     public void makeDirectory(Location location, int mode) {
         ErrnoException.failIf(exists(location), Errno.EEXIST);
-        create(
-                location,
-                mode,
+        FileOperations.Call<RuntimeException> call =
                 () ->
                         real.call(
                                 SystemCall.MKDIRAT,
                                 RealSystem.AT_FDCWD,
                                 real.path(location.real()),
-                                mode));
+                                mode);
+        create(
+                location,
+                mode,
+                () ->
+                        location.mount() == Mount.DISK
+                                ? operations.makeDirectory(location.real(), call)
+                                : call.run());
     }
 
     /// The real kernel cannot follow the link, because its target gets a prefix.
     public void makeSymbolicLink(String target, Location location) {
+        ErrnoException.failIf(target.isEmpty(), Errno.ENOENT);
         ErrnoException.failIf(exists(location), Errno.EEXIST);
         mounts.forgetLinks();
         create(
                 location,
                 -1,
                 () ->
-                        real.call(
-                                SystemCall.SYMLINKAT,
-                                real.path(HostFileSystem.LINK_PREFIX + target),
-                                RealSystem.AT_FDCWD,
-                                real.path(location.real())));
+                        operations.create(
+                                location.real(),
+                                () ->
+                                        real.call(
+                                                SystemCall.SYMLINKAT,
+                                                real.path(HostFileSystem.LINK_PREFIX + target),
+                                                RealSystem.AT_FDCWD,
+                                                real.path(location.real()))));
     }
 
     /// @param mode set afterwards, because the JVM's umask must not matter; negative for none
-    private long create(Location location, int mode, LongSupplier call) {
-        requireWritable(location);
-        ErrnoException.failIf(location.mount() == Mount.DISK && !disk.hasRoom(), Errno.ENOSPC);
-        long result = changeEntry(null, location, call);
+    private long create(Location location, int mode, LongSupplier operation) {
+        long result = changeEntries(operation, location);
         if (mode >= 0) {
             real.call(SystemCall.FCHMODAT, RealSystem.AT_FDCWD, real.path(location.real()), mode);
         }
         files.created(inode(realStat(location.real())), now());
+        events.created(location.real());
         return result;
     }
 
     public void link(Location from, Location to) {
         prepareMove(from, to);
-        changeEntry(
-                null,
-                to,
+        link(from.real(), to, 0);
+    }
+
+    /// Gives a name to an open file, which may have none yet.
+    public void link(OpenFile file, Location to) {
+        ErrnoException.failIf(file.mount() != to.mount(), Errno.EXDEV);
+        files.copy(to.name());
+        link(file.path(), to, Flag.AT_SYMLINK_FOLLOW.bit());
+    }
+
+    private void link(String from, Location to, int flags) {
+        changeEntries(
+                () ->
+                        operations.create(
+                                to.real(),
+                                () ->
+                                        real.call(
+                                                SystemCall.LINKAT,
+                                                RealSystem.AT_FDCWD,
+                                                real.path(from),
+                                                RealSystem.AT_FDCWD,
+                                                real.path(to.real()),
+                                                flags)),
+                to);
+        events.created(to.real());
+    }
+
+    /// @param exchanges whether the two entries are swapped
+    public void rename(Location from, Location to, boolean exchanges) {
+        prepareMove(from, to);
+        if (exchanges) {
+            mounts.forgetLinks();
+        }
+        var source = events.find(from.real());
+        var target = events.find(to.real());
+        FileOperations.Call<RuntimeException> call =
                 () ->
                         real.call(
-                                SystemCall.LINKAT,
+                                SystemCall.RENAMEAT2,
                                 RealSystem.AT_FDCWD,
                                 real.path(from.real()),
                                 RealSystem.AT_FDCWD,
                                 real.path(to.real()),
-                                0));
-    }
-
-    public void rename(Location from, Location to) {
-        prepareMove(from, to);
-        changeEntry(
-                from,
-                to,
+                                exchanges ? Flag.RENAME_EXCHANGE.bit() : 0);
+        changeEntries(
                 () ->
-                        real.call(
-                                SystemCall.RENAMEAT,
-                                RealSystem.AT_FDCWD,
-                                real.path(from.real()),
-                                RealSystem.AT_FDCWD,
-                                real.path(to.real())));
+                        exchanges
+                                ? operations.exchange(from.real(), to.real(), call)
+                                : operations.rename(from.real(), to.real(), call),
+                from,
+                to);
+        if (!from.equals(to)) {
+            source.ifPresent(it -> events.moved(it, to.real()));
+            target.ifPresent(exchanges ? it -> events.moved(it, from.real()) : events::unlinked);
+        }
     }
 
     private void prepareMove(Location from, Location to) {
         ErrnoException.failIf(from.mount() != to.mount(), Errno.EXDEV);
-        requireWritable(to);
+        requireWritable(to.mount());
         files.copy(from.name());
         files.copy(to.name());
         if (!FileType.REGULAR.isOf(realStat(from.real()))
@@ -289,61 +411,110 @@ public final class GuestFileSystem {
     }
 
     public void remove(Location location, boolean isDirectory) {
-        requireWritable(location);
         ErrnoException.failIf(location.name().equals("/"), Errno.EBUSY);
         files.copy(location.name());
         if (mounts.linkTarget(location.name()).isPresent()) {
             mounts.forgetLinks();
         }
-        changeEntry(
-                location,
-                null,
+        var entry = events.find(location.real());
+        changeEntries(
                 () ->
-                        real.call(
-                                SystemCall.UNLINKAT,
-                                RealSystem.AT_FDCWD,
-                                real.path(location.real()),
-                                isDirectory ? AT_REMOVEDIR : 0));
+                        operations.delete(
+                                location.real(),
+                                () ->
+                                        real.call(
+                                                SystemCall.UNLINKAT,
+                                                RealSystem.AT_FDCWD,
+                                                real.path(location.real()),
+                                                isDirectory ? Flag.AT_REMOVEDIR.bit() : 0)),
+                location);
+        entry.ifPresent(events::deleted);
     }
 
-    private long changeEntry(Location from, Location to, LongSupplier call) {
-        var change =
-                disk.changeEntry(from == null ? null : from.real(), to == null ? null : to.real());
-        long result = call.getAsLong();
-        if (change != null) {
-            change.end(result >= 0);
+    /// Checks the permissions of the entries' directories, which the real kernel skips for root,
+    /// and sets their times. Python, for one, lists a directory again only if its time has changed.
+    private long changeEntries(LongSupplier operation, Location... entries) {
+        var directories = new ArrayList<FileNode>(entries.length);
+        for (var entry : entries) {
+            requireWritable(entry.mount());
+            var directory = realStat(MountTable.parent(entry.real()));
+            ErrnoException.failIf(
+                    FileType.DIRECTORY.isOf(directory)
+                            && (~directory.mode() & (OWNER_WRITE | OWNER_SEARCH)) != 0,
+                    Errno.EACCES);
+            directories.add(node(directory, entry.mount()));
         }
-        ErrnoException.check(result);
-        // Python, for one, lists a directory again only if its time has changed.
-        Stream.of(from, to)
-                .filter(Objects::nonNull)
-                .forEach(it ->
-                        node(realStat(MountTable.parent(it.real())), it.mount()).touch(now()));
+        long result = ErrnoException.check(operation.getAsLong());
+        directories.forEach(it -> it.touch(now()));
         return result;
     }
 
-    public void setPermissions(Location location, int mode) {
-        requireWritable(location);
+    public FileHandle handle(Location location) {
         files.copyFile(location.name());
-        var stat = realStat(location.real());
-        setPermissions(location.real(), isSocket(stat) ? mode | STICKY : mode);
-        node(stat, location.mount()).touchAttributes(now());
+        return new FileHandle(
+                location.real(),
+                node(realStat(location.real()), location.mount()),
+                location.mount());
     }
 
-    void setPermissions(String path, int mode) {
-        real.checked(SystemCall.FCHMODAT, RealSystem.AT_FDCWD, real.path(path), mode & PERMISSIONS);
-        disk.attributesChanged(real.readLink(path).orElse(path));
+    public void setPermissions(FileHandle file, int mode) {
+        int marked =
+                mode & PERMISSIONS | file.node().special().map(GuestFileSystem::mark).orElse(0);
+        setAttributes(
+                file,
+                () ->
+                        real.checked(
+                                SystemCall.FCHMODAT,
+                                RealSystem.AT_FDCWD,
+                                real.path(file.path()),
+                                marked));
     }
 
-    /// @param time in nanoseconds since 1970
-    public void setModified(Location location, long time) {
-        requireWritable(location);
-        files.copyFile(location.name());
-        node(realStat(location.real()), location.mount()).setModified(time, now());
+    /// Makes a change to the times, owner, permissions or extended attributes of a file.
+    public void setAttributes(FileHandle file, Runnable change) {
+        requireWritable(file.mount());
+        operations.setAttributes(
+                file.path(),
+                () -> {
+                    change.run();
+                    return 0;
+                });
+        file.node().touchAttributes(now());
+        signal(file.node(), file.path(), Inotify.IN_ATTRIB);
     }
 
-    private static void requireWritable(Location location) {
-        ErrnoException.failIf(location.mount() == Mount.INSTALLED, Errno.EROFS);
+    private static void requireWritable(Mount mount) {
+        ErrnoException.failIf(mount == Mount.INSTALLED, Errno.EROFS);
+    }
+
+    /// As `inotify_init1(2)`.
+    public Inotify newInotify(int flags) {
+        return events.newInstance(flags, listener);
+    }
+
+    /// @param path a real name, or the link of a descriptor in `/proc`
+    void signal(FileNode file, String path, int event) {
+        if (events.isWatching()) {
+            events.signal(
+                    file,
+                    path.startsWith("/proc/") ? real.readLink(path).orElse(path) : path,
+                    event);
+        }
+    }
+
+    private Optional<FileEvents.Entry> entry(String path) {
+        if (statAt(path) != 0) {
+            return Optional.empty();
+        }
+        var stat = realStat(path);
+        var mount = mounts.locate(mounts.name(path)).mount();
+        return Optional.of(
+                new FileEvents.Entry(
+                        node(realStat(MountTable.parent(path)), mount),
+                        path.substring(path.lastIndexOf('/') + 1),
+                        node(stat, mount),
+                        FileType.DIRECTORY.isOf(stat),
+                        stat.links() - disk.hiddenLinks(inode(stat))));
     }
 
     /// The entries of an open directory in the order of their names, with the template's files.
@@ -361,12 +532,12 @@ public final class GuestFileSystem {
             found.replaceAll((name, entry) -> new DirectoryEntry(name, 1, entry.type()));
             return List.copyOf(found.values());
         }
-        found.replaceAll((name, entry) ->
-                new DirectoryEntry(
-                        name,
-                        files.node(new Disk.Inode(device, entry.inode()), Platform.BEGINNING)
-                                .number(),
-                        entry.type()));
+        found.replaceAll((name, entry) -> {
+            var node =
+                    files.node(new Disk.Inode(device, entry.inode()), HostFileSystem.INITIAL_TIME);
+            return new DirectoryEntry(
+                    name, node.number(), node.special().map(FileType::code).orElse(entry.type()));
+        });
         var prefix = directory.name().equals("/") ? "" : directory.name();
         files.below(prefix)
                 .forEach((name, node) -> {
@@ -396,6 +567,10 @@ public final class GuestFileSystem {
 
     MountTable mounts() {
         return mounts;
+    }
+
+    FileOperations operations() {
+        return operations;
     }
 
     Disk disk() {

@@ -1,8 +1,7 @@
 package io.faultline.supervisor.file;
 
-import io.faultline.jdk.Disk;
-import io.faultline.jdk.HostFileSystem;
-import io.faultline.jdk.Platform;
+import io.faultline.linux.Disk;
+import io.faultline.linux.HostFileSystem;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -64,7 +63,7 @@ public final class HostFiles {
         for (var name : template.files()) {
             if (!existing.contains(MountTable.parent(name))
                     || Files.notExists(Path.of(root + name), LinkOption.NOFOLLOW_LINKS)) {
-                uncopied.put(name, new FileNode(++lastNumber, Platform.BEGINNING));
+                uncopied.put(name, new FileNode(++lastNumber, HostFileSystem.INITIAL_TIME));
             }
         }
     }
@@ -91,7 +90,7 @@ public final class HostFiles {
 
     /// A [Path] cannot hold the two slashes of a prefixed absolute target, so that becomes a
     /// relative one.
-    private void makeLink(String name, String target) {
+    void makeLink(String name, String target) {
         var relative =
                 target.startsWith("/")
                         ? "../".repeat(Path.of(name).getNameCount() - 1) + target.substring(1)

@@ -1,41 +1,71 @@
 package io.faultline.supervisor.file;
 
-import io.faultline.jdk.Address;
-import io.faultline.jdk.Errno;
-import io.faultline.jdk.SocketCalls;
-import io.faultline.jdk.TcpCalls;
-import io.faultline.supervisor.ptrace.ErrnoException;
+import io.faultline.linux.Address;
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
+import io.faultline.linux.OpenFlags;
+import io.faultline.linux.SocketCalls;
+import io.faultline.linux.TcpCalls;
+import io.faultline.linux.abi.AddressFamily;
+import io.faultline.linux.abi.SocketOption;
 
 import java.util.Arrays;
+import java.util.Optional;
 
 /// A native guest's TCP or UDP socket: adapts a socket of the simulated network to the file
-/// descriptor interface, and adds `MSG_PEEK` and socket timeouts.
-public final class InetSocket extends OpenFileDescription {
+/// descriptor interface, and adds `MSG_PEEK` and the edges of `epoll`.
+public final class InetSocket extends GuestSocket {
     private static final int LONGEST_DATAGRAM = 65_535;
+    private static final int STATES = ERROR | HANGUP | PEER_CLOSED;
 
     private final SocketCalls socket;
     private final Runnable listener;
     private final boolean isIpv6;
 
-    /// `IPV6_V6ONLY`. Nothing can reach such a socket, so it takes no port from the network.
-    private boolean isIpv6Only;
-
-    /// The address that it believes to have, if it is bound for IPv6 only; else null.
+    /// The address that it believes to have, if it is bound for IPv6 only; else null. Nothing can
+    /// reach such a socket, so it takes no port from the network.
     private Address unreachable;
 
     /// What was read with `MSG_PEEK`.
     private byte[] peeked = {};
 
+    private int messageLength;
     private boolean isListening;
-    private long readTimeout;
-    private long writeTimeout;
+
+    /// The bytes that it has taken from the network, and those that had arrived at the last change.
+    private long taken;
+
+    private long arrived;
+    private int states = HANGUP;
+
+    /// `SOCK_NOSPACE`: the program has found no room, so that new room is an edge.
+    private boolean lacksRoom = true;
 
     public InetSocket(SocketCalls socket, boolean isIpv6, int flags, Runnable listener) {
-        super(flags | OpenFlags.READ_WRITE, listener);
+        super(flags, listener);
         this.isIpv6 = isIpv6;
         this.socket = socket;
         this.listener = listener;
-        socket.watch(this::changed);
+        socket.watch(this::signalEdges);
+    }
+
+    private void signalEdges() {
+        int events = socket.ready();
+        long before = arrived;
+        arrived = taken + socket.available();
+        boolean hasInput =
+                arrived != before
+                        || isListening
+                        || !isStream()
+                        || OpenFlags.has(events, IN) && socket.available() == 0;
+        boolean hasRoom = lacksRoom && OpenFlags.has(events, OUT);
+        lacksRoom &= !hasRoom;
+        if (states == (events & STATES)) {
+            changed((hasInput ? IN : 0) | (hasRoom ? OUT : 0));
+        } else {
+            states = events & STATES;
+            changed();
+        }
     }
 
     public SocketCalls calls() {
@@ -46,24 +76,51 @@ public final class InetSocket extends OpenFileDescription {
         return isIpv6;
     }
 
-    public boolean isIpv6Only() {
-        return isIpv6Only;
+    @Override
+    public AddressFamily family() {
+        return isIpv6 ? AddressFamily.AF_INET6 : AddressFamily.AF_INET;
     }
 
-    public void setIpv6Only(boolean only) {
-        isIpv6Only = only;
+    @Override
+    public SocketType socketType() {
+        return isStream() ? SocketType.STREAM : SocketType.DATAGRAM;
+    }
+
+    @Override
+    public int option(SocketOption option) {
+        boolean isBuffer = option == SocketOption.SO_SNDBUF || option == SocketOption.SO_RCVBUF;
+        return isBuffer && !isStream()
+                ? super.option(option)
+                : socket.option(option.level.number, option.option);
+    }
+
+    @Override
+    public void setOption(SocketOption option, int value) {
+        super.setOption(option, value);
+        ErrnoException.check(socket.setOption(option.level.number, option.option, value));
     }
 
     public int bind(Address address) {
-        if (isIpv6Only) {
+        if (isIpv6 && option(SocketOption.IPV6_V6ONLY) != 0) {
             unreachable = address;
             return 0;
         }
         return socket.bind(address.host(), address.port());
     }
 
+    public int connect(Address address) {
+        lacksRoom = true;
+        return socket.connect(address.host(), address.port());
+    }
+
     public Address local() {
         return unreachable == null ? socket.local() : unreachable;
+    }
+
+    /// Empty during a handshake, and once the connection has ended.
+    public Optional<Address> peer() {
+        return Optional.ofNullable(socket.remote())
+                .filter(_ -> !isStream() || tcp().info().hasPeer());
     }
 
     public TcpCalls tcp() {
@@ -75,41 +132,46 @@ public final class InetSocket extends OpenFileDescription {
         return socket instanceof TcpCalls;
     }
 
+    @Override
     public boolean isListening() {
         return isListening;
     }
 
-    /// How many nanoseconds a call may wait for [#IN] or [#OUT]; 0 for no limit.
-    public long timeout(int event) {
-        return event == IN ? readTimeout : writeTimeout;
-    }
-
-    public void setTimeout(int event, long nanos) {
-        if (event == IN) {
-            readTimeout = nanos;
-        } else {
-            writeTimeout = nanos;
-        }
-    }
-
     public void listen(int backlog) {
-        ErrnoException.check(unreachable == null ? tcp().listen(backlog) : 0);
+        ErrnoException.check(
+                unreachable == null ? tcp().listen(backlog < 0 ? Integer.MAX_VALUE : backlog) : 0);
         isListening = true;
     }
 
     public InetSocket accept(int flags) {
-        ErrnoException.failIf(!isListening, Errno.EINVAL);
-        var accepted = unreachable == null ? tcp().accept() : null;
-        ErrnoException.failIf(accepted == null, Errno.EAGAIN);
-        return new InetSocket(accepted, isIpv6, flags, listener);
+        ErrnoException.failIf(!isListening, isStream() ? Errno.EINVAL : Errno.EOPNOTSUPP);
+        var connection = unreachable == null ? tcp().accept() : null;
+        ErrnoException.failIf(connection == null, Errno.EAGAIN);
+        var accepted = new InetSocket(connection, isIpv6, flags, listener);
+        accepted.setTimeout(IN, timeout(IN));
+        accepted.setTimeout(OUT, timeout(OUT));
+        accepted.states = connection.ready() & STATES;
+        accepted.lacksRoom = false;
+        return accepted;
+    }
+
+    public int shutdown(boolean reading, boolean writing) {
+        if (isListening) {
+            isListening = !reading;
+            changed();
+            return unreachable == null ? tcp().shutdown(reading, writing) : 0;
+        }
+        if (peer().isEmpty()) {
+            return -Errno.ENOTCONN;
+        }
+        return isStream() ? tcp().shutdown(reading, writing) : 0;
     }
 
     @Override
     public int ready() {
         int events = unreachable == null ? socket.ready() : 0;
-        boolean hasEnded =
-                isStream() && !isListening && OpenFlags.has(events, IN) && socket.available() == 0;
-        return events | (hasEnded ? PEER_CLOSED : 0) | (peeked.length > 0 ? IN : 0);
+        lacksRoom |= !OpenFlags.has(events, OUT);
+        return events | (peeked.length > 0 ? IN : 0);
     }
 
     /// Whether it is connected, and a read would fail with `EAGAIN`.
@@ -124,7 +186,7 @@ public final class InetSocket extends OpenFileDescription {
         return bytes;
     }
 
-    /// Reads data, and leaves it for the next read.
+    @Override
     public byte[] peek(int limit) {
         int waiting = socket.available();
         if (peeked.length == 0 || isStream() && peeked.length < limit && waiting > 0) {
@@ -135,27 +197,47 @@ public final class InetSocket extends OpenFileDescription {
             var more = Arrays.copyOf(peeked, peeked.length + room);
             int count = (int) ErrnoException.check(socket.read(more, peeked.length, room));
             peeked = Arrays.copyOf(more, peeked.length + count);
+            taken += count;
         }
+        messageLength = isStream() ? 0 : peeked.length;
         return Arrays.copyOf(peeked, Math.min(limit, peeked.length));
     }
 
     @Override
+    public int messageLength() {
+        return messageLength;
+    }
+
+    @Override
     public int write(byte[] data) {
-        return (int) ErrnoException.check(socket.write(data, 0, data.length));
+        int written = socket.write(data, 0, data.length);
+        lacksRoom |= written < data.length;
+        return (int) ErrnoException.check(written);
     }
 
     @Override
     public int available() {
-        return peeked.length + socket.available();
+        return isStream() || peeked.length == 0
+                ? peeked.length + socket.available()
+                : peeked.length;
     }
 
     @Override
-    protected FileType type() {
-        return FileType.SOCKET;
+    public int outgoing() {
+        return isStream() ? (int) tcp().info().unacknowledged() : 0;
     }
 
+    @Override
+    public int takeError() {
+        return socket.takeError();
+    }
+
+    /// Data that was only peeked at is unread, so the connection is reset.
     @Override
     protected void closed() {
+        if (peeked.length > 0) {
+            setOption(SocketOption.SO_LINGER, 0);
+        }
         socket.close();
     }
 }

@@ -1,8 +1,8 @@
 package io.faultline.supervisor.file;
 
-import io.faultline.jdk.Errno;
-import io.faultline.jdk.HostFileSystem;
-import io.faultline.supervisor.ptrace.ErrnoException;
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
+import io.faultline.linux.HostFileSystem;
 import io.faultline.supervisor.ptrace.RealSystem;
 
 import java.nio.file.Path;
@@ -30,7 +30,16 @@ public final class MountTable {
                     "/etc/ld.so.cache",
                     "/etc/alternatives",
                     "/etc/ssl");
-    private static final List<String> DIRECTORIES = List.of("/tmp", "/var/tmp", "/etc", "/dev");
+    private static final List<String> DIRECTORIES =
+            List.of(
+                    "/tmp",
+                    "/var/tmp",
+                    "/var/log",
+                    "/var/lib",
+                    "/var/cache",
+                    "/run/lock",
+                    "/etc",
+                    "/dev");
 
     /// `MAXSYMLINKS` of Linux.
     private static final int MOST_LINKS = 40;
@@ -64,6 +73,8 @@ public final class MountTable {
         this.files = files;
         this.bound = files.readOnly();
         DIRECTORIES.forEach(this::makeDirectories);
+        files.makeLink("/var/run", "/run");
+        files.makeLink("/var/lock", "/run/lock");
         for (var directory : installations) {
             if (!isInstalled(directory.toString())) {
                 makeDirectories(parent(directory.toString()));
@@ -123,7 +134,7 @@ public final class MountTable {
         links.clear();
     }
 
-    private Location locate(String name) {
+    Location locate(String name) {
         if (isInstalled(name)) {
             return new Location(name, name, Mount.INSTALLED);
         }

@@ -1,57 +1,71 @@
 package io.faultline.supervisor.file;
 
-import io.faultline.jdk.Address;
-import io.faultline.jdk.Errno;
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
+import io.faultline.linux.abi.AddressFamily;
 import io.faultline.supervisor.amd64.Abi;
-import io.faultline.supervisor.ptrace.ErrnoException;
+import io.faultline.supervisor.ptrace.GuestText;
 
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntSupplier;
 
-/// A simulated `rtnetlink(7)` socket, through which native guests list the host's two network
-/// interfaces (`lo` and `eth0`) and their addresses.
-public final class NetlinkSocket extends OpenFileDescription {
+/// A simulated `rtnetlink(7)` socket, through which native guests list the host's network
+/// interfaces and their addresses.
+public final class NetlinkSocket extends GuestSocket {
+    private static final short NLMSG_ERROR = 2;
     private static final short NLMSG_DONE = 3;
     private static final short NLM_F_MULTI = 2;
     private static final short RTM_NEWLINK = 16;
     private static final short RTM_GETLINK = 18;
     private static final short RTM_NEWADDR = 20;
     private static final short RTM_GETADDR = 22;
-    private static final short IFA_ADDRESS = 1;
-    private static final short IFA_LOCAL = 2;
+
+    /// Also `IFLA_ADDRESS`.
+    private static final int IFA_ADDRESS = 1;
+
+    private static final int IFA_LOCAL = 2;
 
     /// Also `IFA_LABEL`.
-    private static final short IFLA_IFNAME = 3;
+    private static final int IFLA_IFNAME = 3;
 
+    private static final int IFLA_MTU = 4;
     private static final int HEADER = 16;
-    private static final byte AF_INET = 2;
+    private static final int LONGEST_BODY = 64;
 
-    /// `IFF_UP` and `IFF_RUNNING`, with `IFF_LOOPBACK` or `IFF_BROADCAST`.
-    private static final int LOOPBACK_FLAGS = 0x49;
-
-    private static final int ETHERNET_FLAGS = 0x43;
-
-    private final List<Interface> interfaces;
+    private final List<NetworkInterface> interfaces;
     private final int port;
+    private final IntSupplier refusal;
     private byte[] reply = {};
-
-    /// @param name padded with zeros to a multiple of four bytes
-    private record Interface(int index, String name, int flags, int address) {}
+    private int messageLength;
 
     /// @param port the id of its process
-    public NetlinkSocket(int address, int port, int flags) {
-        super(flags | OpenFlags.READ_WRITE);
+    /// @param refusal reports any other request, and returns its error number
+    public NetlinkSocket(int address, int port, int flags, IntSupplier refusal, Runnable listener) {
+        super(flags, listener);
         this.port = port;
-        interfaces =
-                List.of(
-                        new Interface(1, "lo\0\0", LOOPBACK_FLAGS, Address.LOOPBACK),
-                        new Interface(2, "eth0\0\0\0\0", ETHERNET_FLAGS, address));
+        this.refusal = refusal;
+        interfaces = NetworkInterface.of(address);
     }
 
     public int port() {
         return port;
+    }
+
+    @Override
+    public AddressFamily family() {
+        return AddressFamily.AF_NETLINK;
+    }
+
+    @Override
+    public SocketType socketType() {
+        return SocketType.RAW;
+    }
+
+    @Override
+    public int messageLength() {
+        return messageLength;
     }
 
     @Override
@@ -66,41 +80,62 @@ public final class NetlinkSocket extends OpenFileDescription {
         short type = request.getShort(4);
         int sequence = request.getInt(8);
         var messages = Abi.struct(Abi.PAGE);
-        for (var each : interfaces) {
-            if (type == RTM_GETLINK) {
-                append(messages, RTM_NEWLINK, sequence, link(each));
-            } else if (type == RTM_GETADDR) {
-                append(messages, RTM_NEWADDR, sequence, address(each));
+        if (type == RTM_GETLINK || type == RTM_GETADDR) {
+            boolean wantsIpv6 =
+                    data.length > HEADER && data[HEADER] == AddressFamily.AF_INET6.number();
+            for (var each : interfaces) {
+                if (type == RTM_GETLINK) {
+                    append(messages, RTM_NEWLINK, sequence, link(each));
+                } else if (!wantsIpv6) {
+                    append(messages, RTM_NEWADDR, sequence, address(each));
+                }
             }
+            append(messages, NLMSG_DONE, sequence, Abi.struct(Integer.BYTES).putInt(0));
+        } else {
+            append(
+                    messages,
+                    NLMSG_ERROR,
+                    sequence,
+                    Abi.struct(LONGEST_BODY).putInt(-refusal.getAsInt()).put(data, 0, HEADER));
         }
-        append(messages, NLMSG_DONE, sequence, Abi.struct(Integer.BYTES).putInt(0));
         reply = Arrays.copyOf(messages.array(), messages.position());
+        changed(IN);
         return data.length;
     }
 
-    private static ByteBuffer link(Interface each) {
-        return withName(
-                Abi.struct(64).putInt(0).putInt(each.index).putInt(each.flags).putInt(0), each);
-    }
-
-    private static ByteBuffer address(Interface each) {
+    private static ByteBuffer link(NetworkInterface each) {
         var body =
-                Abi.struct(64)
-                        .put(AF_INET)
-                        .put((byte) Byte.SIZE)
+                Abi.struct(LONGEST_BODY)
                         .putShort((short) 0)
-                        .putInt(each.index);
-        for (short attribute : new short[] {IFA_ADDRESS, IFA_LOCAL}) {
-            body.putShort((short) 8).putShort(attribute).putInt(Integer.reverseBytes(each.address));
-        }
-        return withName(body, each);
+                        .putShort((short) each.hardwareType())
+                        .putInt(each.index())
+                        .putInt(each.flags())
+                        .putInt(0);
+        addAttribute(body, IFLA_IFNAME, GuestText.encode(each.name() + '\0'));
+        addAttribute(body, IFLA_MTU, Abi.struct(Integer.BYTES).putInt(each.mtu()).array());
+        addAttribute(body, IFA_ADDRESS, each.hardwareAddress());
+        return body;
     }
 
-    private static ByteBuffer withName(ByteBuffer body, Interface each) {
-        var name = each.name.getBytes(StandardCharsets.US_ASCII);
-        return body.putShort((short) (4 + each.name.indexOf('\0') + 1))
-                .putShort(IFLA_IFNAME)
-                .put(name);
+    private static ByteBuffer address(NetworkInterface each) {
+        var body =
+                Abi.struct(LONGEST_BODY)
+                        .put((byte) AddressFamily.AF_INET.number())
+                        .put((byte) NetworkInterface.PREFIX)
+                        .putShort((short) 0)
+                        .putInt(each.index());
+        var address = ByteBuffer.allocate(Integer.BYTES).putInt(each.address()).array();
+        addAttribute(body, IFA_ADDRESS, address);
+        addAttribute(body, IFA_LOCAL, address);
+        addAttribute(body, IFLA_IFNAME, GuestText.encode(each.name() + '\0'));
+        return body;
+    }
+
+    private static void addAttribute(ByteBuffer body, int type, byte[] value) {
+        body.putShort((short) (Integer.BYTES + value.length))
+                .putShort((short) type)
+                .put(value)
+                .put(new byte[-value.length & Integer.BYTES - 1]);
     }
 
     private void append(ByteBuffer messages, short type, int sequence, ByteBuffer body) {
@@ -109,15 +144,16 @@ public final class NetlinkSocket extends OpenFileDescription {
     }
 
     @Override
-    public byte[] read(int limit) {
+    public byte[] peek(int limit) {
         ErrnoException.failIf(reply.length == 0, Errno.EAGAIN);
-        var bytes = Arrays.copyOf(reply, Math.min(limit, reply.length));
-        reply = new byte[0];
-        return bytes;
+        messageLength = reply.length;
+        return Arrays.copyOf(reply, Math.min(limit, reply.length));
     }
 
     @Override
-    protected FileType type() {
-        return FileType.SOCKET;
+    public byte[] read(int limit) {
+        var bytes = peek(limit);
+        reply = new byte[0];
+        return bytes;
     }
 }

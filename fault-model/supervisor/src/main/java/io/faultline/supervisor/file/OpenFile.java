@@ -1,11 +1,13 @@
 package io.faultline.supervisor.file;
 
-import io.faultline.jdk.Disk;
-import io.faultline.jdk.Errno;
+import io.faultline.linux.Disk;
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
+import io.faultline.linux.FileOperations;
+import io.faultline.linux.OpenFlags;
 import io.faultline.supervisor.amd64.Abi;
 import io.faultline.supervisor.amd64.SystemCall;
 import io.faultline.supervisor.file.MountTable.Mount;
-import io.faultline.supervisor.ptrace.ErrnoException;
 import io.faultline.supervisor.ptrace.RealSystem;
 
 import java.io.ByteArrayOutputStream;
@@ -15,7 +17,7 @@ import java.util.List;
 import java.util.function.IntConsumer;
 
 /// A regular file or directory that a native guest has opened. The supervisor holds the real
-/// descriptor, performs the reads and writes, and reports changes and syncs to the simulated disk.
+/// descriptor, and performs the reads, writes and syncs through the host's [FileOperations].
 public final class OpenFile extends SeekableFile implements Directory {
     private final GuestFileSystem system;
     private final RealSystem real;
@@ -63,22 +65,36 @@ public final class OpenFile extends SeekableFile implements Directory {
         return "/proc/" + real.call(SystemCall.GETPID) + "/fd/" + descriptor;
     }
 
-    /// As `fchmod(2)`; the file may have no name.
-    public void setPermissions(int mode) {
-        ErrnoException.failIf(mount == Mount.INSTALLED, Errno.EROFS);
-        system.setPermissions(path(), mode);
-        node.touchAttributes(system.now());
+    public FileHandle handle() {
+        return new FileHandle(path(), node, mount);
     }
 
-    /// @param time in nanoseconds since 1970
-    public void setModified(long time) {
-        ErrnoException.failIf(mount == Mount.INSTALLED, Errno.EROFS);
-        node.setModified(time, system.now());
+    public boolean isDirectory() {
+        return isDirectory;
+    }
+
+    /// Linux names a file of `O_TMPFILE` after its real inode number.
+    @Override
+    public String name() {
+        return system.mounts()
+                .name(real.readLink(path()).orElseThrow())
+                .replace("/#" + inode.number() + " ", "/#" + node.number() + " ");
     }
 
     @Override
-    public String name() {
-        return system.mounts().name(real.readLink(path()).orElseThrow());
+    public String linkText() {
+        return name();
+    }
+
+    /// Releases the locks of a process or description.
+    public void unlockAll(Object owner) {
+        if (node.unlockAll(owner)) {
+            system.lockReleased();
+        }
+    }
+
+    void signal(int event) {
+        system.signal(node, path(), event);
     }
 
     @Override
@@ -93,10 +109,13 @@ public final class OpenFile extends SeekableFile implements Directory {
 
     @Override
     public byte[] readAt(long from, int limit) {
-        if (mount == Mount.DISK && system.disk().isFailing()) {
-            ErrnoException.check(system.disk().read(inode, path()));
+        if (mount == Mount.DISK) {
+            ErrnoException.check(system.operations().beforeReading(inode, path()));
         }
         var first = readChunk(from, limit);
+        if (first.length > 0) {
+            signal(Inotify.IN_ACCESS);
+        }
         if (first.length < RealSystem.BUFFER) {
             return first;
         }
@@ -119,23 +138,29 @@ public final class OpenFile extends SeekableFile implements Directory {
                         from));
     }
 
-    @Override
-    public int write(byte[] data) {
-        long from = OpenFlags.has(flags(), OpenFlags.APPEND) ? size() : position();
-        int count = writeAt(from, data);
-        moveTo(from + count);
-        return count;
-    }
-
-    /// As `pwrite(2)`; a full disk makes the write short.
+    /// As `pwrite(2)` without `O_APPEND`; a full disk makes the write short.
     public int writeAt(long from, byte[] data) {
         ErrnoException.failIf(from < 0, Errno.EINVAL);
-        int length = (int) announce(from, data.length);
+        return (int)
+                changed(
+                        mount == Mount.DISK
+                                ? system.operations()
+                                        .write(
+                                                inode,
+                                                path(),
+                                                from,
+                                                data.length,
+                                                length -> store(from, data, (int) length))
+                                : store(from, data, data.length));
+    }
+
+    private int store(long from, byte[] data, int length) {
         for (int done = 0; done < length; ) {
             int count = Math.min(length - done, RealSystem.BUFFER);
             real.fillBuffer(data, done, count);
             long written =
                     real.call(SystemCall.PWRITE64, descriptor, real.buffer(), count, from + done);
+            ErrnoException.failIf(written == -Errno.EFBIG, Errno.EFBIG);
             if (written <= 0) {
                 throw new UncheckedIOException(
                         new IOException(
@@ -144,28 +169,31 @@ public final class OpenFile extends SeekableFile implements Directory {
             }
             done += (int) written;
         }
-        completeChange();
         return length;
     }
 
     public void truncate(long length) {
         ErrnoException.failIf(length < 0 || !isWritable(), Errno.EINVAL);
-        announce(length, Disk.ALL);
-        real.checked(SystemCall.FTRUNCATE, descriptor, length);
-        completeChange();
+        FileOperations.Call<RuntimeException> call =
+                () -> real.checked(SystemCall.FTRUNCATE, descriptor, length);
+        changed(
+                mount == Mount.DISK
+                        ? system.operations().resize(inode, path(), length, call)
+                        : call.run());
     }
 
-    private long announce(long from, long length) {
-        return mount == Mount.DISK
-                ? ErrnoException.check(system.disk().change(inode, path(), from, length))
-                : length;
-    }
-
-    private void completeChange() {
-        node.touch(system.now());
+    /// Reserves the blocks of a range, without changing the length.
+    public void reserve(long from, long length) {
         if (mount == Mount.DISK) {
-            system.disk().changed(inode);
+            ErrnoException.check(system.operations().reserve(inode, path(), from, length));
         }
+    }
+
+    private long changed(long result) {
+        ErrnoException.check(result);
+        node.touch(system.now());
+        signal(Inotify.IN_MODIFY);
+        return result;
     }
 
     /// Syncs the pages of a file on the disk that overlap a range.
@@ -194,9 +222,8 @@ public final class OpenFile extends SeekableFile implements Directory {
 
     @Override
     protected void closed() {
+        signal(isWritable() ? Inotify.IN_CLOSE_WRITE : Inotify.IN_CLOSE_NOWRITE);
         system.close(descriptor);
-        if (node.unlockAll(this)) {
-            system.lockReleased();
-        }
+        unlockAll(this);
     }
 }

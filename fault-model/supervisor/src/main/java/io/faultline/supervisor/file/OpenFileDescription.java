@@ -1,13 +1,17 @@
 package io.faultline.supervisor.file;
 
-import io.faultline.jdk.Errno;
-import io.faultline.jdk.SocketCalls;
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
+import io.faultline.linux.Invariants;
+import io.faultline.linux.OpenFlags;
+import io.faultline.linux.SocketCalls;
 import io.faultline.supervisor.amd64.Abi;
-import io.faultline.supervisor.ptrace.ErrnoException;
+
+import java.util.function.LongSupplier;
 
 /// The base class of everything that a native guest's file descriptor can refer to: a POSIX open
 /// file description (`open(2)`), such as a file, pipe or socket. It is reference-counted, because
-/// several descriptors can share it, and reports its readiness for `poll`.
+/// descriptors, blocked calls and mappings share it, and reports its readiness for `poll`.
 public abstract class OpenFileDescription {
     /// The events of `poll(2)`.
     public static final int IN = SocketCalls.IN;
@@ -15,14 +19,29 @@ public abstract class OpenFileDescription {
     public static final int OUT = SocketCalls.OUT;
     public static final int ERROR = SocketCalls.ERROR;
     public static final int HANGUP = SocketCalls.HANGUP;
-    public static final int PEER_CLOSED = 0x2000;
+    public static final int PEER_CLOSED = SocketCalls.PEER_CLOSED;
+
+    /// `POLLRDNORM` and `POLLWRNORM`, which accompany [#IN] and [#OUT].
+    private static final int NORMAL_IN = 0x40;
+
+    private static final int NORMAL_OUT = 0x100;
 
     private static final int OWNER_ONLY = 0x180;
 
     private final Runnable listener;
     private int flags;
     private int references;
-    private long changes;
+    private boolean isClosed;
+    private long inode;
+
+    /// The process or group of `F_SETOWN`.
+    private int owner;
+
+    /// How often it has signalled new input, new room, and a change of state.
+    private long inputEdges;
+
+    private long outputEdges;
+    private long stateEdges;
 
     /// @param listener notified whenever [#ready] may have changed
     protected OpenFileDescription(int flags, Runnable listener) {
@@ -38,6 +57,26 @@ public abstract class OpenFileDescription {
     /// The events for which a call would not block.
     public int ready() {
         return IN | OUT;
+    }
+
+    /// The ready events among those that `poll` or `epoll` wants. Errors and hang-ups are always
+    /// wanted.
+    public final int poll(int wanted) {
+        int events = ready();
+        return (events
+                        | (OpenFlags.has(events, IN) ? NORMAL_IN : 0)
+                        | (OpenFlags.has(events, OUT) ? NORMAL_OUT : 0))
+                & (wanted | ERROR | HANGUP);
+    }
+
+    /// Whether `epoll` can watch it. Linux refuses files that are always ready.
+    boolean isPollable() {
+        return true;
+    }
+
+    /// Reads data, and leaves it for the next read.
+    public byte[] peek(int limit) {
+        throw new ErrnoException(Errno.EINVAL);
     }
 
     /// @return no bytes at the end of the file
@@ -61,11 +100,35 @@ public abstract class OpenFileDescription {
     }
 
     public Abi.Stat stat() {
-        return type().stat(OWNER_ONLY);
+        return type().stat(OWNER_ONLY, inode());
     }
 
-    public final boolean isSocket() {
-        return type() == FileType.SOCKET;
+    /// Its inode number, unless it is a file, which has its own.
+    public long inode() {
+        return inode;
+    }
+
+    /// Gives it an inode number when it first gets a descriptor.
+    void number(LongSupplier numbers) {
+        inode = inode == 0 ? numbers.getAsLong() : inode;
+    }
+
+    /// The target of its link in `/proc/PID/fd`.
+    public String linkText() {
+        return switch (type()) {
+            case SOCKET -> "socket:[" + inode() + "]";
+            case PIPE -> "pipe:[" + inode() + "]";
+            case DEVICE, REGULAR, DIRECTORY, LINK -> "/dev/null";
+            case ANONYMOUS -> "anon_inode:[" + inode() + "]";
+        };
+    }
+
+    public final int owner() {
+        return owner;
+    }
+
+    public final void setOwner(int id) {
+        owner = id;
     }
 
     protected FileType type() {
@@ -83,7 +146,7 @@ public abstract class OpenFileDescription {
 
     /// Sets the flags that `fcntl` can change.
     public final void setFlags(int wanted) {
-        int changeable = OpenFlags.NON_BLOCKING | OpenFlags.APPEND;
+        int changeable = OpenFlags.NON_BLOCKING | OpenFlags.APPEND | OpenFlags.ASYNC | Abi.O_DIRECT;
         flags = flags & ~changeable | wanted & changeable;
     }
 
@@ -96,30 +159,46 @@ public abstract class OpenFileDescription {
     }
 
     public final boolean isReadable() {
-        return (flags & OpenFlags.ACCESS_MODE) != OpenFlags.WRITE_ONLY;
+        return (flags & OpenFlags.ACCESS_MODE) != OpenFlags.WRITE_ONLY
+                && !OpenFlags.has(flags, OpenFlags.PATH);
     }
 
+    /// Signals a change of state, which is an edge for every event.
     public final void changed() {
-        changes++;
+        stateEdges++;
         listener.run();
     }
 
-    /// Counts the changes, for edge-triggered `epoll`.
-    final long changes() {
-        return changes;
+    /// Signals new input or new room, as Linux wakes only the waiters for that event.
+    ///
+    /// @param events [#IN], [#OUT], both or none
+    public final void changed(int events) {
+        inputEdges += OpenFlags.has(events, IN) ? 1 : 0;
+        outputEdges += OpenFlags.has(events, OUT) ? 1 : 0;
+        listener.run();
     }
 
-    final boolean isOpen() {
+    /// Counts the signals for some events, for edge-triggered `epoll`.
+    long edges(int wanted) {
+        return stateEdges
+                + (OpenFlags.has(wanted, IN | NORMAL_IN) ? inputEdges : 0)
+                + (OpenFlags.has(wanted, OUT | NORMAL_OUT) ? outputEdges : 0);
+    }
+
+    public final boolean isOpen() {
         return references > 0;
     }
 
     public final void retain() {
+        Invariants.check(!isClosed, "a closed file description is never used again");
         references++;
     }
 
     public final void release() {
+        Invariants.check(references > 0, "a file description is released once for each reference");
         references--;
         if (references == 0) {
+            isClosed = true;
             closed();
         }
     }

@@ -1,7 +1,7 @@
 package io.faultline.supervisor.file;
 
-import io.faultline.jdk.Errno;
-import io.faultline.supervisor.ptrace.ErrnoException;
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
 
 import java.io.ByteArrayOutputStream;
 import java.util.List;
@@ -33,10 +33,22 @@ public abstract class SeekableFile extends OpenFileDescription {
         return bytes;
     }
 
+    @Override
+    final boolean isPollable() {
+        return false;
+    }
+
+    @Override
+    public final int available() {
+        return Math.clamp(size() - position, 0, Integer.MAX_VALUE);
+    }
+
     /// Holes are reported as data, as Linux allows.
     @Override
     public final long seek(long offset, int whence) {
-        ErrnoException.failIf(whence >= SEEK_DATA && offset >= size(), Errno.ENXIO);
+        ErrnoException.failIf(
+                (whence == SEEK_DATA || whence == SEEK_HOLE) && (offset < 0 || offset >= size()),
+                Errno.ENXIO);
         long target =
                 switch (whence) {
                     case SEEK_SET, SEEK_DATA -> offset;
@@ -69,7 +81,7 @@ public abstract class SeekableFile extends OpenFileDescription {
         return position;
     }
 
-    final void moveTo(long target) {
+    public final void moveTo(long target) {
         position = target;
     }
 }

@@ -1,6 +1,11 @@
 package io.faultline.supervisor.ptrace;
 
-import io.faultline.jdk.Errno;
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
+import io.faultline.linux.OpenFlags;
+import io.faultline.linux.abi.Flag;
+import io.faultline.linux.abi.PrctlOption;
+import io.faultline.linux.abi.Resource;
 import io.faultline.supervisor.amd64.Abi;
 import io.faultline.supervisor.amd64.Instructions;
 import io.faultline.supervisor.amd64.SystemCall;
@@ -10,10 +15,14 @@ import java.io.UncheckedIOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
@@ -36,13 +45,9 @@ public final class GuestLauncher {
 
     private static final String SHELL = "/bin/sh";
     private static final long TABLES = SharedPages.SCRATCH + Abi.PAGE;
-    private static final int AT_EMPTY_PATH = 0x1000;
-    private static final int O_CLOEXEC = 0x8_0000;
 
     /// `POSIX_SPAWN_` `SETPGROUP` keeps the terminal's signals away; also `SETSIGDEF`.
     private static final int SPAWN_FLAGS = 0x06;
-
-    private static final int ETXTBSY = 26;
 
     /// At least the size of the opaque structures of `posix_spawn`.
     private static final int OPAQUE = 1024;
@@ -50,11 +55,6 @@ public final class GuestLauncher {
     private static final int ADDR_NO_RANDOMIZE = 0x4_0000;
     private static final int PR_SET_TSC = 26;
     private static final int PR_TSC_SIGSEGV = 2;
-    private static final int PR_SET_NO_NEW_PRIVS = 38;
-    private static final int SECCOMP_SET_MODE_FILTER = 1;
-    private static final int SECCOMP_FILTER_FLAG_SPEC_ALLOW = 4;
-    private static final int RLIMIT_STACK = 3;
-    private static final int RLIMIT_CORE = 4;
 
     private static final int AT_UID = 11;
     private static final int AT_EGID = 14;
@@ -82,7 +82,17 @@ public final class GuestLauncher {
     /// An ELF file.
     ///
     /// @param isPrivate whether its real path must not reach the guest
-    public record Binary(String path, boolean isPrivate) {}
+    /// @param relink if its dynamic linker is not where the real kernel would look for it
+    public record Binary(String path, boolean isPrivate, Optional<Relink> relink) {}
+
+    /// Replaces the name of a dynamic linker in a copy of its executable.
+    @FunctionalInterface
+    public interface LinkerEditor {
+        void replace(FileChannel copy, String name) throws IOException;
+    }
+
+    /// @param linker the real path of a dynamic linker
+    public record Relink(String linker, LinkerEditor editor) {}
 
     /// An array of strings in a guest, and the address after it.
     private record Table(long address, long end) {}
@@ -108,7 +118,7 @@ public final class GuestLauncher {
     /// @param harmless the calls that need not stop
     /// @throws DeniedException if this machine does not allow it
     public Tracee spawn(Set<SystemCall> harmless) {
-        real.checked(SystemCall.PIPE2, real.words(), O_CLOEXEC);
+        real.checked(SystemCall.PIPE2, real.words(), OpenFlags.CLOSE_ON_EXEC);
         long pipe = real.readWords(1)[0];
         try {
             var tracee = new Tracee(real, spawnShell((int) pipe), false);
@@ -188,27 +198,18 @@ public final class GuestLauncher {
         } catch (ErrnoException e) {
             require("executable shared memory", -e.errno());
         }
-        require(
-                "a stack limit of 8 MB",
-                real.call(
-                        SystemCall.PRLIMIT64,
-                        tracee.tid(),
-                        RLIMIT_STACK,
-                        real.words(STACK, STACK),
-                        0));
-        real.call(SystemCall.PRLIMIT64, tracee.tid(), RLIMIT_CORE, real.words(0, 0), 0);
+        require("a stack limit of 8 MB", tracee.setLimit(Resource.RLIMIT_STACK, STACK));
+        real.call(
+                SystemCall.PRLIMIT64,
+                tracee.tid(),
+                Resource.RLIMIT_CORE.number(),
+                real.words(0, 0),
+                0);
         require("trapping rdtsc", tracee.execute(SystemCall.PRCTL, PR_SET_TSC, PR_TSC_SIGSEGV));
-        require("no_new_privs", tracee.execute(SystemCall.PRCTL, PR_SET_NO_NEW_PRIVS, 1));
-        tracee.memory()
-                .writeLongs(
-                        SharedPages.SCRATCH, new SeccompFilter(harmless).at(SharedPages.SCRATCH));
         require(
-                "seccomp",
-                tracee.execute(
-                        SystemCall.SECCOMP,
-                        SECCOMP_SET_MODE_FILTER,
-                        SECCOMP_FILTER_FLAG_SPEC_ALLOW,
-                        SharedPages.SCRATCH));
+                "no_new_privs",
+                tracee.execute(SystemCall.PRCTL, PrctlOption.PR_SET_NO_NEW_PRIVS.number(), 1));
+        require("seccomp", SeccompFilter.allowing(harmless).install(tracee));
         tracee.filterInstalled();
         tracee.setSignalMask(0);
     }
@@ -276,16 +277,18 @@ public final class GuestLauncher {
     }
 
     private void execute(Tracee tracee, Binary binary, long arguments, long environment) {
-        long result =
-                binary.isPrivate
-                        ? executePrivate(tracee, binary.path, arguments, environment)
-                        : tracee.execute(
-                                SystemCall.EXECVE,
-                                shared.path(binary.path),
-                                arguments,
-                                environment);
-        if (result == -ETXTBSY && binary.isPrivate) {
-            result = executeCopy(tracee, binary.path, arguments, environment);
+        long result;
+        if (binary.relink.isPresent()) {
+            result = executeCopy(tracee, binary, arguments, environment);
+        } else if (binary.isPrivate) {
+            result = executePrivate(tracee, binary.path, arguments, environment);
+            if (result == -Errno.ETXTBSY) {
+                result = executeCopy(tracee, binary, arguments, environment);
+            }
+        } else {
+            result =
+                    tracee.execute(
+                            SystemCall.EXECVE, shared.path(binary.path), arguments, environment);
         }
         ErrnoException.check(result);
         rewriteAuxiliaryVector(tracee);
@@ -295,13 +298,7 @@ public final class GuestLauncher {
 
     /// Linux puts the path on the new stack, so a private one is replaced by a descriptor.
     private long executePrivate(Tracee tracee, String path, long arguments, long environment) {
-        long file =
-                ErrnoException.check(
-                        tracee.execute(
-                                SystemCall.OPENAT,
-                                RealSystem.AT_FDCWD,
-                                shared.path(path),
-                                O_CLOEXEC));
+        long file = openIn(tracee, path);
         long result =
                 tracee.execute(
                         SystemCall.EXECVEAT,
@@ -309,24 +306,50 @@ public final class GuestLauncher {
                         shared.path(""),
                         arguments,
                         environment,
-                        AT_EMPTY_PATH);
+                        Flag.AT_EMPTY_PATH.bit());
         if (result < 0) {
             tracee.execute(SystemCall.CLOSE, file);
         }
         return result;
     }
 
-    /// The disk model keeps a file open for writing while it has unsynced changes, and Linux does
-    /// not execute such a file.
-    private long executeCopy(Tracee tracee, String path, long arguments, long environment) {
+    /// Makes a guest open a real file, until its next `execve`.
+    private long openIn(Tracee tracee, String path) {
+        return ErrnoException.check(
+                tracee.execute(
+                        SystemCall.OPENAT,
+                        RealSystem.AT_FDCWD,
+                        shared.path(path),
+                        OpenFlags.CLOSE_ON_EXEC));
+    }
+
+    /// Executes a copy, which can name another dynamic linker. A copy is also needed while the file
+    /// has unsynced changes: the disk model keeps it open for writing, and Linux does not execute
+    /// such a file.
+    private long executeCopy(Tracee tracee, Binary binary, long arguments, long environment) {
         try {
             var directory = Files.createTempDirectory("faultline-executable");
             var copy = directory.resolve("copy");
+            var linker = directory.resolve("linker");
             try {
-                Files.copy(Path.of(path), copy);
+                Files.copy(Path.of(binary.path), copy);
+                if (binary.relink.isPresent()) {
+                    Files.copy(Path.of(binary.relink.get().linker), linker);
+                    Files.setPosixFilePermissions(
+                            copy, PosixFilePermissions.fromString("rwx------"));
+                    try (var channel = FileChannel.open(copy, StandardOpenOption.WRITE)) {
+                        binary.relink
+                                .get()
+                                .editor
+                                .replace(
+                                        channel,
+                                        "/proc/self/fd/" + openIn(tracee, linker.toString()));
+                    }
+                }
                 return executePrivate(tracee, copy.toString(), arguments, environment);
             } finally {
                 Files.deleteIfExists(copy);
+                Files.deleteIfExists(linker);
                 Files.delete(directory);
             }
         } catch (IOException e) {

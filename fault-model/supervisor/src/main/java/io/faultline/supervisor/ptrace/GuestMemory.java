@@ -1,12 +1,12 @@
 package io.faultline.supervisor.ptrace;
 
-import io.faultline.jdk.Errno;
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
 import io.faultline.supervisor.amd64.Abi;
 import io.faultline.supervisor.amd64.SystemCall;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 
 /// Reads and writes the memory of a traced guest process with `process_vm_readv` and
 /// `process_vm_writev`. An invalid address fails the guest's call with `EFAULT`.
@@ -53,6 +53,19 @@ public final class GuestMemory {
                 Errno.EFAULT);
     }
 
+    /// Reads up to a page, with zeros for what is not mapped.
+    public byte[] readMapped(long address, int length) {
+        var bytes = new byte[length];
+        int first = (int) Math.min(length, Abi.PAGE - (address & Abi.PAGE - 1));
+        try {
+            read(address, bytes, 0, first);
+            read(address + first, bytes, first, length - first);
+            return bytes;
+        } catch (ErrnoException _) {
+            return bytes;
+        }
+    }
+
     public ByteBuffer struct(long address, int size) {
         return Abi.struct(read(address, size));
     }
@@ -74,7 +87,7 @@ public final class GuestMemory {
             for (int i = 0; i < chunk.length; i++) {
                 if (chunk[i] == 0) {
                     text.write(chunk, 0, i);
-                    return text.toString(StandardCharsets.UTF_8);
+                    return GuestText.decode(text.toByteArray());
                 }
             }
             text.writeBytes(chunk);

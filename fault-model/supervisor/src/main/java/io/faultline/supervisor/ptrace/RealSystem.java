@@ -1,6 +1,7 @@
 package io.faultline.supervisor.ptrace;
 
-import io.faultline.jdk.Errno;
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
 import io.faultline.supervisor.amd64.SystemCall;
 
 import java.lang.foreign.Arena;

@@ -1,5 +1,6 @@
 package io.faultline.supervisor.ptrace;
 
+import io.faultline.linux.abi.Flag;
 import io.faultline.supervisor.amd64.Abi;
 import io.faultline.supervisor.amd64.SystemCall;
 
@@ -7,46 +8,92 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /// The BPF program that decides which system calls stop in the supervisor (`seccomp(2)`).
 final class SeccompFilter {
     private static final int LOAD = 0x20;
     private static final int AND = 0x54;
     private static final int JUMP_IF_EQUAL = 0x15;
+    private static final int JUMP_IF_SET = 0x45;
     private static final int RETURN = 0x06;
 
     private static final int ALLOW = 0x7FFF_0000;
     private static final int TRACE = 0x7FF0_0000;
     private static final int KILL_PROCESS = 0x8000_0000;
 
+    private static final int SET_MODE_FILTER = 1;
+    private static final int FLAG_TSYNC = 1;
+    private static final int FLAG_SPEC_ALLOW = 4;
+
     /// Offsets in `struct seccomp_data`.
     private static final int NUMBER = 0;
 
     private static final int ARCHITECTURE = 4;
+    private static final int FIRST_ARGUMENT = 16;
     private static final int FOURTH_ARGUMENT = 40;
 
     private static final int MAP_TYPE = 0x0F;
-    private static final int MAP_PRIVATE = 0x02;
-    private static final int MAP_ANONYMOUS = 0x20;
+    private static final int SIGSEGV = 11;
 
     private final List<Long> instructions = new ArrayList<>();
 
-    /// @param harmless the calls that pass, besides an `mmap` of private anonymous memory
-    SeccompFilter(Set<SystemCall> harmless) {
+    private SeccompFilter() {
         add(LOAD, 0, 0, ARCHITECTURE);
         add(JUMP_IF_EQUAL, 1, 0, Abi.AUDIT_ARCH);
         add(RETURN, 0, 0, KILL_PROCESS);
         add(LOAD, 0, 0, NUMBER);
-        for (var call : harmless) {
-            add(JUMP_IF_EQUAL, 0, 1, call.number());
-            add(RETURN, 0, 0, ALLOW);
-        }
-        add(JUMP_IF_EQUAL, 0, 4, SystemCall.MMAP.number());
-        add(LOAD, 0, 0, FOURTH_ARGUMENT);
-        add(AND, 0, 0, MAP_TYPE | MAP_ANONYMOUS);
-        add(JUMP_IF_EQUAL, 0, 1, MAP_PRIVATE | MAP_ANONYMOUS);
-        add(RETURN, 0, 0, ALLOW);
-        add(RETURN, 0, 0, TRACE);
+    }
+
+    /// The filter of every guest.
+    ///
+    /// @param harmless the calls that pass, besides an `mmap` of private anonymous memory. An
+    ///   `rt_sigaction` for `SIGSEGV` stops nevertheless
+    static SeccompFilter allowing(Set<SystemCall> harmless) {
+        var filter = new SeccompFilter();
+        filter.add(JUMP_IF_EQUAL, 0, 4, SystemCall.RT_SIGACTION.number());
+        filter.add(LOAD, 0, 0, FIRST_ARGUMENT);
+        filter.add(JUMP_IF_EQUAL, 0, 1, SIGSEGV);
+        filter.add(RETURN, 0, 0, TRACE);
+        filter.add(RETURN, 0, 0, ALLOW);
+        harmless.forEach(call -> filter.decide(call, ALLOW));
+        filter.add(JUMP_IF_EQUAL, 0, 4, SystemCall.MMAP.number());
+        filter.add(LOAD, 0, 0, FOURTH_ARGUMENT);
+        filter.add(AND, 0, 0, MAP_TYPE | Flag.MAP_ANONYMOUS.bit());
+        filter.add(JUMP_IF_EQUAL, 0, 1, Flag.MAP_PRIVATE.bit() | Flag.MAP_ANONYMOUS.bit());
+        filter.add(RETURN, 0, 0, ALLOW);
+        filter.add(RETURN, 0, 0, TRACE);
+        return filter;
+    }
+
+    /// A further filter for a process with shared mappings. It stops the calls that can change one.
+    static SeccompFilter forMappings() {
+        var filter = new SeccompFilter();
+        Stream.of(SystemCall.MUNMAP, SystemCall.MPROTECT, SystemCall.MREMAP)
+                .forEach(call -> filter.decide(call, TRACE));
+        filter.add(JUMP_IF_EQUAL, 0, 3, SystemCall.MMAP.number());
+        filter.add(LOAD, 0, 0, FOURTH_ARGUMENT);
+        filter.add(JUMP_IF_SET, 0, 1, Flag.MAP_FIXED.bit());
+        filter.add(RETURN, 0, 0, TRACE);
+        filter.add(RETURN, 0, 0, ALLOW);
+        return filter;
+    }
+
+    private void decide(SystemCall call, int action) {
+        add(JUMP_IF_EQUAL, 0, 1, call.number());
+        add(RETURN, 0, 0, action);
+    }
+
+    /// Adds the filter to all threads of a process, and to its future children.
+    ///
+    /// @return 0, or a negated error number
+    long install(Tracee tracee) {
+        tracee.memory().writeLongs(SharedPages.SCRATCH, at(SharedPages.SCRATCH));
+        return tracee.execute(
+                SystemCall.SECCOMP,
+                SET_MODE_FILTER,
+                FLAG_TSYNC | FLAG_SPEC_ALLOW,
+                SharedPages.SCRATCH);
     }
 
     private void add(int code, int ifTrue, int ifFalse, int operand) {
@@ -54,7 +101,7 @@ final class SeccompFilter {
     }
 
     /// A `struct sock_fprog` and its instructions, for a given address.
-    long[] at(long address) {
+    private long[] at(long address) {
         return LongStream.concat(
                         LongStream.of(instructions.size(), address + 2 * Long.BYTES),
                         instructions.stream().mapToLong(Long::longValue))

@@ -1,6 +1,9 @@
 package io.faultline.supervisor.ptrace;
 
+import io.faultline.linux.ErrnoException;
+import io.faultline.linux.abi.Flag;
 import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.amd64.Instructions;
 import io.faultline.supervisor.amd64.SystemCall;
 import io.faultline.supervisor.amd64.Vdso;
 
@@ -8,6 +11,8 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.List;
 
 /// The memory that the supervisor shares with all guests of a host: the clock, the [Vdso], and room
 /// for the arguments of injected calls. It is a `memfd`, so it ends with its last user.
@@ -20,13 +25,18 @@ public final class SharedPages implements AutoCloseable {
 
     static final long VDSO = Abi.FREE_ADDRESS + Abi.PAGE;
 
-    private static final int SIZE = 64 * Abi.PAGE;
-    private static final int MFD_CLOEXEC = 1;
+    /// The offset of the last page, which holds the code of [#counted] functions.
+    private static final int JUMPS = 64 * Abi.PAGE;
+
+    private static final int SIZE = JUMPS + Abi.PAGE;
+
+    /// The offset of the budget of their calls, after the clock's words.
+    private static final int CALLS = 24;
+
     private static final int READ_WRITE = 3;
     private static final int READ_WRITE_EXECUTE = 7;
-    private static final int MAP_SHARED = 0x01;
-    private static final int MAP_FIXED = 0x10;
 
+    private final List<Long> countedFunctions = new ArrayList<>();
     private final RealSystem real;
     private final long file;
     private final MemorySegment pages;
@@ -35,12 +45,20 @@ public final class SharedPages implements AutoCloseable {
     @SuppressWarnings("restricted")
     public SharedPages(RealSystem real) {
         this.real = real;
-        file = real.checked(SystemCall.MEMFD_CREATE, real.path("faultline"), MFD_CLOEXEC);
+        file =
+                real.checked(
+                        SystemCall.MEMFD_CREATE, real.path("faultline"), Flag.MFD_CLOEXEC.bit());
         real.checked(SystemCall.FTRUNCATE, file, SIZE);
         pages =
                 MemorySegment.ofAddress(
                                 real.checked(
-                                        SystemCall.MMAP, 0, SIZE, READ_WRITE, MAP_SHARED, file, 0))
+                                        SystemCall.MMAP,
+                                        0,
+                                        SIZE,
+                                        READ_WRITE,
+                                        Flag.MAP_SHARED.bit(),
+                                        file,
+                                        0))
                         .reinterpret(SIZE);
         clock = pages.asByteBuffer().order(ByteOrder.nativeOrder());
         MemorySegment.copy(Vdso.image(), 0, pages, ValueLayout.JAVA_BYTE, Abi.PAGE, Abi.PAGE);
@@ -57,7 +75,7 @@ public final class SharedPages implements AutoCloseable {
                         Abi.FREE_ADDRESS,
                         SIZE,
                         READ_WRITE_EXECUTE,
-                        MAP_SHARED | MAP_FIXED,
+                        Flag.MAP_SHARED.bit() | Flag.MAP_FIXED.bit(),
                         DESCRIPTOR,
                         0));
     }
@@ -65,7 +83,9 @@ public final class SharedPages implements AutoCloseable {
     /// Sets the clock that guests read, in nanoseconds.
     ///
     /// @param reads how often they may read it before they stop
-    public void setClock(long monotonic, long realtimeOffset, long reads) {
+    /// @param calls how often they may call a [#counted] function before they stop
+    public void setClock(long monotonic, long realtimeOffset, long reads, long calls) {
+        clock.putLong(CALLS, calls);
         clock.putLong(Vdso.MONOTONIC, monotonic);
         clock.putLong(Vdso.REALTIME_OFFSET, realtimeOffset);
         clock.putLong(Vdso.BUDGET, reads);
@@ -74,6 +94,24 @@ public final class SharedPages implements AutoCloseable {
     /// The monotonic clock, which the guests' reads have advanced.
     public long clock() {
         return clock.getLong(Vdso.MONOTONIC);
+    }
+
+    /// The address of code that counts the calls of a function, and jumps to it; the function's own
+    /// if the page is full.
+    public long counted(long function) {
+        int index =
+                countedFunctions.contains(function)
+                        ? countedFunctions.indexOf(function)
+                        : countedFunctions.size();
+        int offset = JUMPS + index * Instructions.COUNTING_JUMP_SIZE;
+        if (offset == SIZE) {
+            return function;
+        }
+        if (index == countedFunctions.size()) {
+            countedFunctions.add(function);
+            clock.put(offset, Instructions.countingJump(offset, CALLS, function));
+        }
+        return Abi.FREE_ADDRESS + offset;
     }
 
     /// Stores a path, and returns its address in a guest.

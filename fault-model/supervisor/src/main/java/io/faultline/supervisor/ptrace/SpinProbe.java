@@ -1,9 +1,17 @@
 package io.faultline.supervisor.ptrace;
 
+import io.faultline.supervisor.amd64.Instructions;
+import io.faultline.supervisor.amd64.MemoryOperand;
+
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
 
 /// Single-steps a native guest thread to find out whether it is busy-waiting, that is, in a loop
 /// that changes nothing.
@@ -16,12 +24,13 @@ public final class SpinProbe {
     /// The longest round that is recognised, in instructions.
     private static final int LONGEST = 2000;
 
-    /// How often a round must repeat. A counter in memory changes the parity flag within three.
+    /// How often a round must repeat.
     private static final int REPETITIONS = 3;
 
     private static final long SIGTRAP_BIT = 1L << Tracee.SIGTRAP - 1;
 
     private final Tracee tracee;
+    private long position;
     private Optional<PtraceStop> stop = Optional.empty();
 
     public SpinProbe(Tracee tracee) {
@@ -33,13 +42,49 @@ public final class SpinProbe {
         return stop;
     }
 
+    /// Whether the thread is in a loop that changes nothing.
     public boolean findCycle() {
+        return stepping(this::follow);
+    }
+
+    /// The addresses of the loop that the thread is in, whatever it changes; empty unless the loop
+    /// is short.
+    public Set<Long> findLoop() {
+        var addresses = new HashSet<Long>();
+        return stepping(() ->
+                visits(it -> {
+                    addresses.add(it);
+                    return true;
+                })
+                        && visits(addresses::contains))
+                ? addresses
+                : Set.of();
+    }
+
+    /// Whether the thread keeps to the addresses of a loop.
+    public boolean staysIn(Set<Long> loop) {
+        return stepping(() -> visits(loop::contains));
+    }
+
+    private boolean visits(LongPredicate accepts) {
+        for (int i = 0; i < LONGEST; i++) {
+            if (step().length == 0 || !accepts.test(position)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean stepping(BooleanSupplier probe) {
+        if (stop.isPresent()) {
+            return false;
+        }
         long mask = tracee.signalMask();
         if ((mask & SIGTRAP_BIT) == 0) {
-            return follow();
+            return probe.getAsBoolean();
         }
         tracee.setSignalMask(mask & ~SIGTRAP_BIT); // Else Linux would reset the guest's handler.
-        boolean found = follow();
+        boolean found = probe.getAsBoolean();
         if (stop.filter(PtraceStop::isExit).isEmpty()) {
             tracee.setSignalMask(mask);
         }
@@ -67,16 +112,24 @@ public final class SpinProbe {
         return true;
     }
 
-    /// All registers after one instruction; none at a system call or another stop.
+    /// The state after one instruction: all registers, and the memory that it has changed in place.
+    /// There is none at a system call or another stop.
     private byte[] step() {
-        if (tracee.isBeforeSystemCall()) {
+        var before = tracee.fetch();
+        var code = tracee.code(before);
+        if (Instructions.findSystemCall(code) == 0) {
             return new byte[0];
         }
         var stepped = tracee.step();
-        if (stepped.signal() == Tracee.SIGTRAP && tracee.signalCode() == Tracee.TRAP_TRACE) {
-            return tracee.allRegisters();
+        if (stepped.signal() != Tracee.SIGTRAP || tracee.signalCode() != Tracee.TRAP_TRACE) {
+            stop = Optional.of(stepped).filter(it -> it.signal() != Tracee.SIGSTOP);
+            return new byte[0];
         }
-        stop = Optional.of(stepped).filter(it -> it.signal() != Tracee.SIGSTOP);
-        return new byte[0];
+        position = tracee.fetch().instructionPointer();
+        var registers = tracee.allRegisters();
+        var state = ByteBuffer.allocate(registers.length + Long.BYTES).put(registers);
+        MemoryOperand.address(code, before, position)
+                .ifPresent(it -> state.put(tracee.memory().readMapped(it, Long.BYTES)));
+        return state.array();
     }
 }

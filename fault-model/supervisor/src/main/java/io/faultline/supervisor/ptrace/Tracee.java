@@ -1,6 +1,7 @@
 package io.faultline.supervisor.ptrace;
 
-import io.faultline.jdk.Errno;
+import io.faultline.linux.Errno;
+import io.faultline.linux.abi.Resource;
 import io.faultline.supervisor.amd64.Abi;
 import io.faultline.supervisor.amd64.Instructions;
 import io.faultline.supervisor.amd64.Registers;
@@ -139,17 +140,9 @@ public final class Tracee {
         return request(SINGLESTEP, 0);
     }
 
-    boolean isBeforeSystemCall() {
-        return Instructions.findSystemCall(code(fetch())) == 0;
-    }
-
-    /// The beginning of the next instruction; zeros if the thread has jumped to an invalid address.
-    private byte[] code(Registers current) {
-        try {
-            return memory.read(current.instructionPointer(), Instructions.LOOKAHEAD);
-        } catch (ErrnoException _) {
-            return new byte[Instructions.LOOKAHEAD];
-        }
+    /// The next instruction; zeros if the thread has jumped to an invalid address.
+    byte[] code(Registers current) {
+        return memory.readMapped(current.instructionPointer(), Instructions.LONGEST);
     }
 
     /// The general and the floating-point registers.
@@ -180,6 +173,44 @@ public final class Tracee {
             registers = after;
         }
         return after.result();
+    }
+
+    /// Makes the real kernel execute a call while the thread is stopped at a signal, and leaves the
+    /// thread as it was.
+    public long executeAside(SystemCall call, long... arguments) {
+        registers = fetch();
+        long result = execute(call, arguments);
+        store(registers);
+        return result;
+    }
+
+    /// From now on, the calls that can change a shared mapping stop in all threads of the process.
+    public void interceptMappingChanges() {
+        long result = SeccompFilter.forMappings().install(this);
+        if (result != 0) {
+            throw new IllegalStateException(
+                    "cannot add a seccomp filter: " + Errno.text((int) -result));
+        }
+    }
+
+    /// Sets a soft limit of the real process.
+    ///
+    /// @return 0, or a negated error number if the real hard limit is lower
+    public long setLimit(Resource resource, long soft) {
+        real.call(SystemCall.PRLIMIT64, tid, resource.number(), 0, real.words());
+        return real.call(
+                SystemCall.PRLIMIT64,
+                tid,
+                resource.number(),
+                real.words(soft, real.readWords(2)[1]),
+                0);
+    }
+
+    /// The address of its `struct robust_list_head`; 0 if it has none.
+    public long robustList() {
+        long result =
+                real.call(SystemCall.GET_ROBUST_LIST, tid, real.words(), real.words() + Long.BYTES);
+        return result < 0 ? 0 : real.readWords(1)[0];
     }
 
     /// Brings the thread to the entry of a harmless call, without running any of its own code.
@@ -345,7 +376,7 @@ public final class Tracee {
         callAddress = registers.callAddress();
     }
 
-    private Registers fetch() {
+    Registers fetch() {
         ptrace(GETREGS, 0, real.words());
         return Registers.of(real.readWords(Registers.COUNT));
     }

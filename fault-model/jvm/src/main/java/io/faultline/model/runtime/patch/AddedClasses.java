@@ -7,7 +7,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// Loads the class files that Faultline adds to `java.base` when it patches the JDK: those compiled
-/// from `src/jdk`, and the package `io.faultline.jdk`. The build stores them as resources.
+/// from `src/jdk`, and the packages `io.faultline.jdk` and `io.faultline.linux`. The build stores
+/// them as resources.
 public final class AddedClasses {
 
     private static final String FOLDER = "java.base/";

@@ -183,7 +183,12 @@ public final class PatchedJdk {
                         patched.stream()
                                 .map(module ->
                                         module.equals(InstalledJdk.BASE) ? "ALL-UNNAMED" : module)
-                                .map("--add-exports=java.base/io.faultline.jdk="::concat),
+                                .flatMap(reader ->
+                                        Stream.of(
+                                                "--add-exports=java.base/io.faultline.jdk="
+                                                        + reader,
+                                                "--add-exports=java.base/io.faultline.linux="
+                                                        + reader)),
                         OPTIONS.stream())
                 .flatMap(it -> it)
                 .toList();

@@ -1,4 +1,4 @@
-package io.faultline.jdk;
+package io.faultline.linux;
 
 /// The non-blocking system calls that simulated TCP and UDP sockets share. A call that fails
 /// returns a negated [Errno].
@@ -16,7 +16,10 @@ public interface SocketCalls {
     /// `POLLHUP`: both directions are closed.
     int HANGUP = 16;
 
-    /// Returns the ready events: a bit mask of [#IN], [#OUT], [#ERROR] and [#HANGUP].
+    /// `POLLRDHUP`: the peer has ended its stream, even if data before the end is still unread.
+    int PEER_CLOSED = 0x2000;
+
+    /// Returns the ready events, as a bit mask.
     int ready();
 
     /// Registers a listener that is called whenever [#ready] may have changed.
@@ -60,6 +63,9 @@ public interface SocketCalls {
     ///
     /// @return 0
     int setOption(int level, int option, int value);
+
+    /// Returns and clears the pending error (`SO_ERROR`), as a positive number; 0 for none.
+    int takeError();
 
     /// Closes the socket.
     void close();

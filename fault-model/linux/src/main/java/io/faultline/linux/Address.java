@@ -1,4 +1,4 @@
-package io.faultline.jdk;
+package io.faultline.linux;
 
 /// An IPv4 address and port on the simulated network.
 ///

@@ -1,8 +1,6 @@
-package io.faultline.supervisor.ptrace;
+package io.faultline.linux;
 
-import io.faultline.jdk.Errno;
-
-/// Thrown by the supervisor to fail a guest's system call with an `errno`. The guest gets the
+/// Thrown by the simulated Linux to fail a system call with an `errno`. The program gets the
 /// negated error number as the call's result.
 public final class ErrnoException extends RuntimeException {
     private static final long serialVersionUID = 1;

@@ -1,4 +1,4 @@
-package io.faultline.jdk;
+package io.faultline.linux;
 
 import java.util.function.IntConsumer;
 
@@ -69,6 +69,16 @@ public interface Disk {
     /// @param to the real path that appears; null for a deletion
     /// @return null if the call cannot change anything, such as creating a file that exists
     EntryCall changeEntry(String from, String to);
+
+    /// A program is about to swap two directory entries.
+    ///
+    /// @return null if the call cannot change anything
+    EntryCall exchangeEntries(String one, String other);
+
+    /// Reserves the blocks of a range of bytes, as `fallocate` does.
+    ///
+    /// @return 0, or a negated [Errno] if the disk is full
+    int reserve(Inode file, String path, long from, long length);
 
     /// The number of real links to a file that the disk keeps in order to undo deletions.
     int hiddenLinks(Inode file);

@@ -1,4 +1,4 @@
-package io.faultline.jdk;
+package io.faultline.linux;
 
 /// The Linux `errno` values (`asm-generic/errno.h`) and their messages. A simulated system call
 /// that fails returns the negated value.
@@ -10,6 +10,7 @@ public final class Errno {
     public static final int EINTR = 4;
     public static final int EIO = 5;
     public static final int ENXIO = 6;
+    public static final int E2BIG = 7;
     public static final int ENOEXEC = 8;
     public static final int EBADF = 9;
     public static final int ECHILD = 10;
@@ -26,24 +27,34 @@ public final class Errno {
     public static final int EINVAL = 22;
     public static final int EMFILE = 24;
     public static final int ENOTTY = 25;
+    public static final int ETXTBSY = 26;
+    public static final int EFBIG = 27;
     public static final int ENOSPC = 28;
     public static final int ESPIPE = 29;
     public static final int EROFS = 30;
+    public static final int EMLINK = 31;
     public static final int EPIPE = 32;
+    public static final int EDOM = 33;
     public static final int ERANGE = 34;
+    public static final int EDEADLK = 35;
     public static final int ENAMETOOLONG = 36;
     public static final int ENOSYS = 38;
+    public static final int ENOTEMPTY = 39;
     public static final int ELOOP = 40;
+    public static final int ENODATA = 61;
     public static final int ENOTSOCK = 88;
     public static final int EDESTADDRREQ = 89;
     public static final int EMSGSIZE = 90;
+    public static final int EPROTOTYPE = 91;
     public static final int ENOPROTOOPT = 92;
     public static final int EPROTONOSUPPORT = 93;
+    public static final int ESOCKTNOSUPPORT = 94;
     public static final int EOPNOTSUPP = 95;
     public static final int EAFNOSUPPORT = 97;
     public static final int EADDRINUSE = 98;
     public static final int EADDRNOTAVAIL = 99;
     public static final int ENETUNREACH = 101;
+    public static final int ECONNABORTED = 103;
     public static final int ECONNRESET = 104;
     public static final int EISCONN = 106;
     public static final int ENOTCONN = 107;
@@ -52,6 +63,7 @@ public final class Errno {
     public static final int EHOSTUNREACH = 113;
     public static final int EALREADY = 114;
     public static final int EINPROGRESS = 115;
+    public static final int ECANCELED = 125;
 
     private Errno() {}
 
@@ -64,6 +76,7 @@ public final class Errno {
             case EINTR -> "Interrupted system call";
             case EIO -> "Input/output error";
             case ENXIO -> "No such device or address";
+            case E2BIG -> "Argument list too long";
             case ENOEXEC -> "Exec format error";
             case EBADF -> "Bad file descriptor";
             case ECHILD -> "No child processes";
@@ -80,24 +93,34 @@ public final class Errno {
             case EINVAL -> "Invalid argument";
             case EMFILE -> "Too many open files";
             case ENOTTY -> "Inappropriate ioctl for device";
+            case ETXTBSY -> "Text file busy";
+            case EFBIG -> "File too large";
             case ENOSPC -> "No space left on device";
             case ESPIPE -> "Illegal seek";
             case EROFS -> "Read-only file system";
+            case EMLINK -> "Too many links";
             case EPIPE -> "Broken pipe";
+            case EDOM -> "Numerical argument out of domain";
             case ERANGE -> "Numerical result out of range";
+            case EDEADLK -> "Resource deadlock avoided";
             case ENAMETOOLONG -> "File name too long";
             case ENOSYS -> "Function not implemented";
+            case ENOTEMPTY -> "Directory not empty";
             case ELOOP -> "Too many levels of symbolic links";
+            case ENODATA -> "No data available";
             case ENOTSOCK -> "Socket operation on non-socket";
             case EDESTADDRREQ -> "Destination address required";
             case EMSGSIZE -> "Message too long";
+            case EPROTOTYPE -> "Protocol wrong type for socket";
             case ENOPROTOOPT -> "Protocol not available";
             case EPROTONOSUPPORT -> "Protocol not supported";
+            case ESOCKTNOSUPPORT -> "Socket type not supported";
             case EOPNOTSUPP -> "Operation not supported";
             case EAFNOSUPPORT -> "Address family not supported by protocol";
             case EADDRINUSE -> "Address already in use";
             case EADDRNOTAVAIL -> "Cannot assign requested address";
             case ENETUNREACH -> "Network is unreachable";
+            case ECONNABORTED -> "Software caused connection abort";
             case ECONNRESET -> "Connection reset by peer";
             case EISCONN -> "Transport endpoint is already connected";
             case ENOTCONN -> "Transport endpoint is not connected";
@@ -106,6 +129,7 @@ public final class Errno {
             case EHOSTUNREACH -> "No route to host";
             case EALREADY -> "Operation already in progress";
             case EINPROGRESS -> "Operation now in progress";
+            case ECANCELED -> "Operation canceled";
             default -> "Unknown error " + number;
         };
     }

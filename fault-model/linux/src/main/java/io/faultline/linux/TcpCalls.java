@@ -1,4 +1,4 @@
-package io.faultline.jdk;
+package io.faultline.linux;
 
 /// The non-blocking system calls specific to a simulated TCP socket, such as `listen`, `accept` and
 /// `shutdown`.
@@ -18,7 +18,9 @@ public interface TcpCalls extends SocketCalls {
     /// @return 0 if connected; a negated [Errno#EAGAIN] while in progress
     int connected();
 
-    /// Ends one or both directions.
+    TcpInfo info();
+
+    /// Ends one or both directions. A listener stops listening if reading ends.
     ///
     /// @return 0
     int shutdown(boolean reading, boolean writing);

@@ -1,9 +1,13 @@
-package io.faultline.jdk;
+package io.faultline.linux;
 
 /// The file system of a simulated host, rooted in a directory of the real machine. It translates
 /// between the paths that programs see and real paths, and resolves symbolic links inside that
 /// root, as after `chroot`.
 public interface HostFileSystem {
+
+    /// The modification time of the files that exist when a run begins: 2026-01-01, in nanoseconds
+    /// since 1970.
+    long INITIAL_TIME = 1_767_225_600_000_000_000L;
 
     /// Where every host has the JDK, wherever it is really installed.
     String JAVA_HOME = "/usr/lib/jvm/java-25";

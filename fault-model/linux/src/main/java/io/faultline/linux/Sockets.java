@@ -1,4 +1,4 @@
-package io.faultline.jdk;
+package io.faultline.linux;
 
 /// The network stack of a simulated host, as programs see it: it creates TCP and UDP sockets and
 /// resolves host names.

@@ -1,4 +1,4 @@
-package io.faultline.jdk;
+package io.faultline.linux;
 
 /// The non-blocking system calls specific to a simulated UDP socket. Reads and writes transfer
 /// whole datagrams, and a read truncates one that does not fit into the buffer.

@@ -1,4 +1,4 @@
-package io.faultline.supervisor.file;
+package io.faultline.linux;
 
 /// The flags of `open(2)` that all architectures share.
 public final class OpenFlags {
@@ -12,12 +12,22 @@ public final class OpenFlags {
     public static final int APPEND = 0x400;
     public static final int NON_BLOCKING = 0x800;
     public static final int DATA_SYNC = 0x1000;
+    public static final int ASYNC = 0x2000;
     public static final int CLOSE_ON_EXEC = 0x8_0000;
     public static final int FULL_SYNC = 0x10_0000;
     public static final int PATH = 0x20_0000;
     public static final int TEMPORARY = 0x40_0000;
 
     private OpenFlags() {}
+
+    /// The sync that follows each write to a file that was opened with some flags; null for none.
+    /// `O_SYNC` includes the bit of `O_DSYNC`.
+    public static Disk.SyncMode syncAfterWrite(int flags) {
+        if (!has(flags, DATA_SYNC)) {
+            return null;
+        }
+        return has(flags, FULL_SYNC) ? Disk.SyncMode.FULL : Disk.SyncMode.DATA;
+    }
 
     public static boolean has(long flags, long flag) {
         return (flags & flag) != 0;

@@ -1,0 +1,48 @@
+package io.faultline.linux.abi;
+
+import static io.faultline.linux.Errno.EINVAL;
+import static io.faultline.linux.Errno.ENOENT;
+import static io.faultline.linux.Errno.EOPNOTSUPP;
+import static io.faultline.linux.Errno.EPROTONOSUPPORT;
+import static io.faultline.linux.abi.Support.fallback;
+import static io.faultline.linux.abi.Support.optional;
+import static io.faultline.linux.abi.Support.refused;
+
+/// The features of Linux that are no single call, flag or option, and that Faultline lacks.
+public enum Facility implements Feature {
+    JOB_CONTROL(
+            refused(EINVAL)
+                    .because(
+                            "stopping a process with a signal such as `SIGSTOP`; the signal is"
+                                    + " dropped")),
+    PSEUDO_TERMINALS(refused(ENOENT).because("opening `/dev/ptmx`")),
+    URGENT_DATA(refused(EINVAL).because("`MSG_OOB`, except for sending over TCP")),
+    CONTROL_MESSAGES(
+            refused(EINVAL)
+                    .because("sending other control data than descriptors and packet information")),
+    OTHER_IP_PROTOCOLS(optional(EPROTONOSUPPORT).because("protocols other than TCP and UDP")),
+    OTHER_NETLINK_FAMILIES(fallback(EPROTONOSUPPORT, "the files in `/proc/net`")),
+    OTHER_NETLINK_REQUESTS(
+            optional(EOPNOTSUPP).because("requests for routes, neighbours and the like")),
+    OTHER_SHMCTL_COMMANDS(refused(EINVAL).because("commands other than `IPC_RMID` and `IPC_STAT`")),
+    SHARED_PROCESS_STATE(
+            refused(EINVAL)
+                    .because("`CLONE_FS`, `CLONE_FILES` or `CLONE_SIGHAND` for a new process")),
+    COUNTING_LOOPS(
+            refused(EINVAL)
+                    .because(
+                            "a loop that counts while it waits for another thread gives way only"
+                                    + " after 20 s of real processor time, and its count differs"
+                                    + " between runs"));
+
+    private final Support support;
+
+    Facility(Support support) {
+        this.support = support;
+    }
+
+    @Override
+    public Support support() {
+        return support;
+    }
+}

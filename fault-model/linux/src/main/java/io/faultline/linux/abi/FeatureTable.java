@@ -1,0 +1,44 @@
+package io.faultline.linux.abi;
+
+import io.faultline.linux.Invariants;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Finds the features of one kind by their numbers.
+public final class FeatureTable<F extends Feature.Numbered> {
+    private final String kind;
+    private final List<F> features;
+    private final Support unlisted;
+    private final Map<Integer, F> byNumber = new HashMap<>(); // never iterated
+
+    /// @param kind begins the name of an unlisted feature, as in `ioctl:0x8946`
+    /// @param unlisted the support of any other number
+    public FeatureTable(String kind, List<F> features, Support unlisted) {
+        this.kind = kind;
+        this.features = features;
+        this.unlisted = unlisted;
+        features.forEach(it ->
+                Invariants.check(
+                        byNumber.put(it.number(), it) == null, "each feature has its own number"));
+    }
+
+    public Optional<F> find(int number) {
+        return Optional.ofNullable(byNumber.get(number));
+    }
+
+    /// Stands for a number that the table does not list.
+    public Feature unlisted(int number) {
+        return Feature.of(kind + ":0x" + Integer.toHexString(number), unlisted);
+    }
+
+    /// All features, and a last one that stands for the unlisted numbers.
+    public List<Feature> rows() {
+        var rows = new ArrayList<Feature>(features);
+        rows.add(Feature.of(kind + ":NUMBER", unlisted.because("any other")));
+        return rows;
+    }
+}

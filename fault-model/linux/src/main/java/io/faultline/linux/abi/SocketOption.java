@@ -1,0 +1,254 @@
+package io.faultline.linux.abi;
+
+import static io.faultline.linux.Errno.EACCES;
+import static io.faultline.linux.Errno.ENOENT;
+import static io.faultline.linux.Errno.ENOPROTOOPT;
+import static io.faultline.linux.Errno.EPERM;
+import static io.faultline.linux.abi.Support.SUPPORTED;
+import static io.faultline.linux.abi.Support.denied;
+import static io.faultline.linux.abi.Support.fallback;
+import static io.faultline.linux.abi.Support.optional;
+import static io.faultline.linux.abi.Support.partial;
+import static io.faultline.linux.abi.Support.refused;
+
+import java.util.List;
+import java.util.OptionalInt;
+
+/// The options of `setsockopt(2)`, with Linux's defaults and ranges. An integer option that is not
+/// supported can still be read, and set to its default.
+public enum SocketOption implements Feature.Numbered {
+    SO_DEBUG(Level.SOCKET, 1, Value.FLAG, denied(EACCES, "needs a capability")),
+    SO_REUSEADDR(Level.SOCKET, 2, Value.FLAG),
+    SO_TYPE(Level.SOCKET, 3, Value.READ_ONLY),
+    SO_ERROR(Level.SOCKET, 4, Value.READ_ONLY),
+    SO_DONTROUTE(Level.SOCKET, 5, Value.FLAG, partial("stored without effect")),
+    SO_BROADCAST(Level.SOCKET, 6, Value.FLAG, partial("a broadcast fails with `ENETUNREACH`")),
+    SO_SNDBUF(Level.SOCKET, 7, Value.INTEGER),
+    SO_RCVBUF(Level.SOCKET, 8, Value.INTEGER),
+    SO_KEEPALIVE(Level.SOCKET, 9, Value.FLAG),
+    SO_OOBINLINE(Level.SOCKET, 10, Value.FLAG),
+    SO_NO_CHECK(Level.SOCKET, 11, Value.FLAG, partial("stored without effect")),
+    SO_PRIORITY(Level.SOCKET, 12, Value.INTEGER, partial("stored without effect")),
+    SO_LINGER(Level.SOCKET, 13, Value.range(-1, Integer.MIN_VALUE, Integer.MAX_VALUE)),
+    SO_REUSEPORT(Level.SOCKET, 15, Value.FLAG),
+    SO_PASSCRED(Level.SOCKET, 16, Value.FLAG, optional(ENOPROTOOPT)),
+    SO_PEERCRED(Level.SOCKET, 17, Value.READ_ONLY),
+    SO_RCVLOWAT(Level.SOCKET, 18, Value.range(1, 0, Integer.MAX_VALUE), optional(ENOPROTOOPT)),
+    SO_SNDLOWAT(Level.SOCKET, 19, Value.READ_ONLY),
+    SO_RCVTIMEO(Level.SOCKET, 20, Value.STRUCTURE),
+    SO_SNDTIMEO(Level.SOCKET, 21, Value.STRUCTURE),
+    SO_BINDTODEVICE(Level.SOCKET, 25, Value.STRUCTURE, optional(ENOPROTOOPT)),
+    SO_ATTACH_FILTER(Level.SOCKET, 26, Value.STRUCTURE, optional(ENOPROTOOPT)),
+    SO_TIMESTAMP(Level.SOCKET, 29, Value.FLAG, optional(ENOPROTOOPT)),
+    SO_ACCEPTCONN(Level.SOCKET, 30, Value.READ_ONLY),
+    SO_PEERSEC(
+            Level.SOCKET, 31, Value.STRUCTURE, denied(ENOPROTOOPT, "there is no security module")),
+    SO_SNDBUFFORCE(Level.SOCKET, 32, Value.STRUCTURE, denied(EPERM, "needs a capability")),
+    SO_RCVBUFFORCE(Level.SOCKET, 33, Value.STRUCTURE, denied(EPERM, "needs a capability")),
+    SO_TIMESTAMPNS(Level.SOCKET, 35, Value.FLAG, optional(ENOPROTOOPT)),
+    SO_MARK(Level.SOCKET, 36, Value.INTEGER, denied(EPERM, "needs a capability")),
+    SO_TIMESTAMPING(Level.SOCKET, 37, Value.INTEGER, optional(ENOPROTOOPT)),
+    SO_PROTOCOL(Level.SOCKET, 38, Value.READ_ONLY),
+    SO_DOMAIN(Level.SOCKET, 39, Value.READ_ONLY),
+    SO_RXQ_OVFL(Level.SOCKET, 40, Value.FLAG, optional(ENOPROTOOPT)),
+    SO_BUSY_POLL(Level.SOCKET, 46, Value.INTEGER, partial("stored without effect")),
+    SO_MAX_PACING_RATE(
+            Level.SOCKET,
+            47,
+            Value.range(-1, Integer.MIN_VALUE, Integer.MAX_VALUE),
+            optional(ENOPROTOOPT)),
+    SO_INCOMING_CPU(Level.SOCKET, 49, Value.INTEGER, partial("stored without effect")),
+    SO_ATTACH_REUSEPORT_CBPF(Level.SOCKET, 51, Value.STRUCTURE, optional(ENOPROTOOPT)),
+    SO_MEMINFO(Level.SOCKET, 55, Value.STRUCTURE, optional(ENOPROTOOPT)),
+    SO_INCOMING_NAPI_ID(Level.SOCKET, 56, Value.READ_ONLY),
+    SO_ZEROCOPY(Level.SOCKET, 60, Value.FLAG, fallback(ENOPROTOOPT, "copying")),
+    IP_TOS(Level.IP, 1, Value.INTEGER, partial("stored without effect")),
+    IP_TTL(Level.IP, 2, Value.range(64, -1, 255), partial("stored without effect")),
+    IP_OPTIONS(Level.IP, 4, Value.STRUCTURE, partial("packets have no options")),
+    IP_PKTINFO(
+            Level.IP,
+            8,
+            Value.FLAG,
+            partial("names the address of the receiving interface, also for multicast")),
+    IP_MTU_DISCOVER(Level.IP, 10, Value.range(1, 0, 5)),
+    IP_RECVERR(Level.IP, 11, Value.FLAG, partial("only a connected socket gets errors")),
+    IP_RECVTTL(Level.IP, 12, Value.FLAG, optional(ENOPROTOOPT)),
+    IP_RECVTOS(Level.IP, 13, Value.FLAG, optional(ENOPROTOOPT)),
+    IP_MTU(Level.IP, 14, Value.READ_ONLY),
+    IP_FREEBIND(Level.IP, 15, Value.FLAG, optional(ENOPROTOOPT)),
+    IP_TRANSPARENT(Level.IP, 19, Value.FLAG, denied(EPERM, "needs a capability")),
+    IP_BIND_ADDRESS_NO_PORT(Level.IP, 24, Value.FLAG, partial("stored without effect")),
+    IP_MULTICAST_IF(Level.IP, 32, Value.INTEGER, partial("stored without effect")),
+    IP_MULTICAST_TTL(Level.IP, 33, Value.range(1, -1, 255)),
+    IP_MULTICAST_LOOP(Level.IP, 34, Value.ENABLED_FLAG),
+    IP_ADD_MEMBERSHIP(Level.IP, 35, Value.STRUCTURE),
+    IP_DROP_MEMBERSHIP(Level.IP, 36, Value.STRUCTURE),
+    MCAST_JOIN_GROUP(Level.IP, 42, Value.STRUCTURE),
+    MCAST_LEAVE_GROUP(Level.IP, 45, Value.STRUCTURE),
+    IP_MULTICAST_ALL(
+            Level.IP,
+            49,
+            Value.FLAG,
+            partial("a socket receives only the groups that it has joined")),
+    TCP_NODELAY(Level.TCP, 1, Value.FLAG),
+    TCP_MAXSEG(Level.TCP, 2, Value.range(0, 0, 32_767), partial("stored without effect")),
+    TCP_CORK(Level.TCP, 3, Value.FLAG, partial("the data is sent at once")),
+    TCP_KEEPIDLE(Level.TCP, 4, Value.range(7200, 1, 32_767)),
+    TCP_KEEPINTVL(Level.TCP, 5, Value.range(75, 1, 32_767)),
+    TCP_KEEPCNT(Level.TCP, 6, Value.range(9, 1, 127)),
+    TCP_SYNCNT(Level.TCP, 7, Value.range(6, 1, 127)),
+    TCP_LINGER2(
+            Level.TCP,
+            8,
+            Value.range(60, Integer.MIN_VALUE, Integer.MAX_VALUE),
+            partial("stored without effect")),
+    TCP_DEFER_ACCEPT(
+            Level.TCP, 9, Value.INTEGER, partial("a connection is accepted before its first data")),
+    TCP_WINDOW_CLAMP(Level.TCP, 10, Value.INTEGER, partial("stored without effect")),
+    TCP_INFO(
+            Level.TCP,
+            11,
+            Value.READ_ONLY,
+            partial(
+                    "the state, timeout, round trip, segment size, window, retransmissions and"
+                            + " queues; other fields are 0")),
+    TCP_QUICKACK(Level.TCP, 12, Value.ENABLED_FLAG),
+    TCP_CONGESTION(
+            Level.TCP,
+            13,
+            Value.STRUCTURE,
+            partial("always `reno`; another name is accepted without effect")),
+    TCP_THIN_LINEAR_TIMEOUTS(Level.TCP, 16, Value.FLAG, optional(ENOPROTOOPT)),
+    TCP_USER_TIMEOUT(Level.TCP, 18, Value.range(0, 0, Integer.MAX_VALUE)),
+    TCP_FASTOPEN(
+            Level.TCP, 23, Value.range(0, 0, Integer.MAX_VALUE), partial("stored without effect")),
+    TCP_NOTSENT_LOWAT(Level.TCP, 25, Value.INTEGER, partial("stored without effect")),
+    TCP_FASTOPEN_CONNECT(Level.TCP, 30, Value.FLAG, partial("stored without effect")),
+    TCP_ULP(Level.TCP, 31, Value.STRUCTURE, fallback(ENOENT, "TLS in the program")),
+    TCP_INQ(Level.TCP, 36, Value.FLAG, fallback(ENOPROTOOPT, "reading until `EAGAIN`")),
+    UDP_SEGMENT(Level.UDP, 103, Value.STRUCTURE, fallback(ENOPROTOOPT, "single datagrams")),
+    UDP_GRO(Level.UDP, 104, Value.STRUCTURE, fallback(ENOPROTOOPT, "single datagrams")),
+    IPV6_UNICAST_HOPS(
+            Level.IPV6, 16, Value.range(64, -1, 255), partial("stored; there are no IPv6 packets")),
+    IPV6_MULTICAST_IF(Level.IPV6, 17, Value.INTEGER, partial("stored; there are no IPv6 packets")),
+    IPV6_MULTICAST_HOPS(
+            Level.IPV6, 18, Value.range(1, -1, 255), partial("stored; there are no IPv6 packets")),
+    IPV6_MULTICAST_LOOP(
+            Level.IPV6, 19, Value.ENABLED_FLAG, partial("stored; there are no IPv6 packets")),
+    IPV6_ADD_MEMBERSHIP(
+            Level.IPV6, 20, Value.INTEGER, partial("stored; there are no IPv6 packets")),
+    IPV6_DROP_MEMBERSHIP(
+            Level.IPV6, 21, Value.INTEGER, partial("stored; there are no IPv6 packets")),
+    IPV6_MTU_DISCOVER(
+            Level.IPV6, 23, Value.range(1, 0, 5), partial("stored; there are no IPv6 packets")),
+    IPV6_MTU(Level.IPV6, 24, Value.INTEGER, partial("stored; there are no IPv6 packets")),
+    IPV6_RECVERR(Level.IPV6, 25, Value.FLAG, partial("stored; there are no IPv6 packets")),
+    IPV6_V6ONLY(Level.IPV6, 26, Value.FLAG),
+    IPV6_MULTICAST_ALL(Level.IPV6, 29, Value.FLAG, partial("stored; there are no IPv6 packets")),
+    IPV6_RECVPKTINFO(Level.IPV6, 49, Value.FLAG, partial("as `IP_PKTINFO`")),
+    IPV6_RECVHOPLIMIT(Level.IPV6, 51, Value.FLAG, partial("stored; there are no IPv6 packets")),
+    IPV6_DONTFRAG(Level.IPV6, 62, Value.FLAG, partial("stored; there are no IPv6 packets")),
+    IPV6_RECVTCLASS(Level.IPV6, 66, Value.FLAG, partial("stored; there are no IPv6 packets")),
+    IPV6_TCLASS(
+            Level.IPV6, 67, Value.range(0, -1, 255), partial("stored; there are no IPv6 packets")),
+    NETLINK_EXT_ACK(Level.NETLINK, 11, Value.FLAG, partial("stored without effect")),
+    NETLINK_GET_STRICT_CHK(
+            Level.NETLINK, 12, Value.FLAG, fallback(ENOPROTOOPT, "filtering the reply"));
+
+    /// The key of an option is its level in the upper half, and its number in the lower half.
+    public static final FeatureTable<SocketOption> TABLE =
+            new FeatureTable<>("sockopt", List.of(values()), refused(ENOPROTOOPT));
+
+    /// The protocol that an option belongs to.
+    public enum Level {
+        IP(0),
+        SOCKET(1),
+        TCP(6),
+        UDP(17),
+        IPV6(41),
+        NETLINK(270);
+
+        public final int number;
+
+        Level(int number) {
+            this.number = number;
+        }
+    }
+
+    public enum Type {
+        FLAG,
+        INTEGER,
+        READ_ONLY,
+        STRUCTURE
+    }
+
+    private record Value(Type type, int initial, int least, int most) {
+        static final Value FLAG = any(Type.FLAG, 0);
+        static final Value ENABLED_FLAG = any(Type.FLAG, 1);
+        static final Value INTEGER = any(Type.INTEGER, 0);
+        static final Value READ_ONLY = any(Type.READ_ONLY, 0);
+        static final Value STRUCTURE = any(Type.STRUCTURE, 0);
+
+        static Value any(Type type, int initial) {
+            return new Value(type, initial, Integer.MIN_VALUE, Integer.MAX_VALUE);
+        }
+
+        static Value range(int initial, int least, int most) {
+            return new Value(Type.INTEGER, initial, least, most);
+        }
+    }
+
+    public final Level level;
+
+    /// Its number within its level.
+    public final int option;
+
+    private final Value value;
+    private final Support support;
+
+    SocketOption(Level level, int option, Value value) {
+        this(level, option, value, SUPPORTED);
+    }
+
+    SocketOption(Level level, int option, Value value, Support support) {
+        this.level = level;
+        this.option = option;
+        this.value = value;
+        this.support = support;
+    }
+
+    /// The number by which [#TABLE] finds an option.
+    public static int key(int level, int option) {
+        return level << Short.SIZE | (option == (char) option ? option : Character.MAX_VALUE);
+    }
+
+    @Override
+    public int number() {
+        return key(level.number, option);
+    }
+
+    @Override
+    public Support support() {
+        return support;
+    }
+
+    public Type type() {
+        return value.type;
+    }
+
+    public int initial() {
+        return value.initial;
+    }
+
+    /// The value that a socket stores when a program sets the option; empty if Linux answers
+    /// `EINVAL`. A hop limit of -1 selects the default, and one of 0 is valid only for multicast.
+    public OptionalInt stored(int wanted) {
+        if (wanted < value.least || wanted > value.most || this == IP_TTL && wanted == 0) {
+            return OptionalInt.empty();
+        }
+        if (value.type == Type.FLAG) {
+            return OptionalInt.of(wanted == 0 ? 0 : 1);
+        }
+        return OptionalInt.of(wanted == -1 && value.least == -1 ? value.initial : wanted);
+    }
+}

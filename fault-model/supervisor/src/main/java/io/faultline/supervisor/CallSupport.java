@@ -1,0 +1,245 @@
+package io.faultline.supervisor;
+
+import static io.faultline.linux.Errno.ENOSYS;
+import static io.faultline.linux.Errno.EPERM;
+import static io.faultline.linux.abi.Support.denied;
+import static io.faultline.linux.abi.Support.fallback;
+import static io.faultline.linux.abi.Support.optional;
+import static io.faultline.linux.abi.Support.partial;
+import static io.faultline.linux.abi.Support.refused;
+
+import io.faultline.linux.abi.Feature;
+import io.faultline.linux.abi.Support;
+import io.faultline.supervisor.amd64.SystemCall;
+
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/// How far the supervisor simulates each system call. A call that is not listed here is supported.
+/// [CallTable] checks that exactly the calls that do not fail have a handler.
+final class CallSupport {
+    private static final Map<SystemCall, Support> LISTED = new EnumMap<>(SystemCall.class);
+
+    /// Any number that Linux 6.1 does not have. A program that tries one expects old kernels.
+    private static final Support NEWER =
+            fallback(ENOSYS, "older calls; any call that is newer than Linux 6.1");
+
+    static {
+        list(partial("a hint without effect"), SystemCall.FADVISE64, SystemCall.READAHEAD);
+        list(
+                partial("returns at once; as on Linux, it makes nothing durable"),
+                SystemCall.SYNC_FILE_RANGE);
+        list(
+                partial("succeeds without effect"),
+                SystemCall.MLOCK,
+                SystemCall.MLOCK2,
+                SystemCall.MUNLOCK,
+                SystemCall.MLOCKALL,
+                SystemCall.MUNLOCKALL,
+                SystemCall.IOPRIO_SET);
+        list(partial("always 0"), SystemCall.IOPRIO_GET, SystemCall.TIMER_GETOVERRUN);
+        list(
+                partial("stored for the whole process, without effect on scheduling"),
+                SystemCall.SETPRIORITY,
+                SystemCall.SCHED_SETSCHEDULER);
+        list(
+                partial("stored if the process has one thread, without effect on scheduling"),
+                SystemCall.SCHED_SETAFFINITY);
+        list(partial("every page is resident"), SystemCall.MINCORE);
+        list(partial("transfers one message"), SystemCall.RECVMMSG, SystemCall.SENDMMSG);
+        list(
+                partial("copies at most 256 kB to a socket or pipe, and 64 MB to a file"),
+                SystemCall.SENDFILE,
+                SystemCall.SPLICE,
+                SystemCall.COPY_FILE_RANGE);
+        list(partial("a lock on a pipe, socket or device always succeeds"), SystemCall.FLOCK);
+        list(
+                partial("only the `user` namespace; a power failure never undoes a change"),
+                SystemCall.SETXATTR,
+                SystemCall.LSETXATTR,
+                SystemCall.FSETXATTR,
+                SystemCall.REMOVEXATTR,
+                SystemCall.LREMOVEXATTR,
+                SystemCall.FREMOVEXATTR);
+        list(
+                partial("processor time counts only system calls and busy waiting"),
+                SystemCall.CLOCK_GETTIME,
+                SystemCall.GETRUSAGE,
+                SystemCall.TIMES,
+                SystemCall.SETITIMER,
+                SystemCall.TIMER_CREATE);
+        list(partial("not on a clock of processor time"), SystemCall.CLOCK_NANOSLEEP);
+        list(
+                partial("only reads; the clock counts as synchronised"),
+                SystemCall.ADJTIMEX,
+                SystemCall.CLOCK_ADJTIME);
+        list(partial("only reads"), SystemCall.PERSONALITY);
+        list(
+                partial("`SA_NOCLDWAIT` has no effect; `SIG_IGN` for `SIGCHLD` has"),
+                SystemCall.RT_SIGACTION);
+        list(
+                partial("a directory has one link, and reads do not change the access time"),
+                SystemCall.STAT,
+                SystemCall.LSTAT,
+                SystemCall.FSTAT,
+                SystemCall.NEWFSTATAT);
+        list(
+                partial("fixed sizes; the free space is 0 while the disk is full"),
+                SystemCall.STATFS,
+                SystemCall.FSTATFS);
+        list(partial("fixed sizes"), SystemCall.SYSINFO);
+        list(partial("holes count as data"), SystemCall.LSEEK);
+        list(partial("without resource usage"), SystemCall.WAIT4, SystemCall.WAITID);
+        list(partial("does not check sessions"), SystemCall.SETPGID);
+        list(partial("only `IPC_RMID` and `IPC_STAT`"), SystemCall.SHMCTL);
+        list(
+                partial(
+                        "a file that is deleted while open gets `IN_DELETE_SELF` at once; stores to"
+                                + " a mapping give no event, as on Linux"),
+                SystemCall.INOTIFY_ADD_WATCH);
+        list(partial("a datagram socket is not shut down"), SystemCall.SHUTDOWN);
+        list(fallback(ENOSYS, "`clone`"), SystemCall.CLONE3);
+        list(fallback(ENOSYS, "`getcpu`"), SystemCall.RSEQ);
+        list(fallback(ENOSYS, "`newfstatat`"), SystemCall.STATX);
+        list(fallback(ENOSYS, "`openat`"), SystemCall.OPENAT2);
+        list(fallback(ENOSYS, "`mprotect` or signals"), SystemCall.MEMBARRIER);
+        list(fallback(ENOSYS, "`epoll` and threads"), SystemCall.IO_URING_SETUP);
+        list(
+                fallback(ENOSYS, "one memory node"),
+                SystemCall.GET_MEMPOLICY,
+                SystemCall.SET_MEMPOLICY,
+                SystemCall.MBIND);
+        list(
+                fallback(ENOSYS, "`mprotect`"),
+                SystemCall.PKEY_ALLOC,
+                SystemCall.PKEY_MPROTECT,
+                SystemCall.PKEY_FREE);
+        list(fallback(ENOSYS, "`futex`"), SystemCall.FUTEX_WAITV);
+        list(
+                denied(EPERM, "needs a capability"),
+                SystemCall.SETGROUPS,
+                SystemCall.CHROOT,
+                SystemCall.MOUNT,
+                SystemCall.UMOUNT2,
+                SystemCall.SETTIMEOFDAY,
+                SystemCall.CLOCK_SETTIME,
+                SystemCall.SETHOSTNAME,
+                SystemCall.SETDOMAINNAME,
+                SystemCall.PIVOT_ROOT,
+                SystemCall.ACCT,
+                SystemCall.SWAPON,
+                SystemCall.SWAPOFF,
+                SystemCall.REBOOT,
+                SystemCall.IOPL,
+                SystemCall.IOPERM,
+                SystemCall.INIT_MODULE,
+                SystemCall.FINIT_MODULE,
+                SystemCall.DELETE_MODULE,
+                SystemCall.KEXEC_LOAD,
+                SystemCall.KEXEC_FILE_LOAD,
+                SystemCall.VHANGUP,
+                SystemCall.SYSLOG,
+                SystemCall.QUOTACTL,
+                SystemCall.QUOTACTL_FD,
+                SystemCall.BPF,
+                SystemCall.FANOTIFY_INIT,
+                SystemCall.SETNS,
+                SystemCall.OPEN_BY_HANDLE_AT,
+                SystemCall.OPEN_TREE,
+                SystemCall.MOVE_MOUNT,
+                SystemCall.FSOPEN,
+                SystemCall.FSCONFIG,
+                SystemCall.FSMOUNT,
+                SystemCall.FSPICK,
+                SystemCall.MOUNT_SETATTR,
+                SystemCall.LOOKUP_DCOOKIE);
+        list(optional(EPERM), SystemCall.UNSHARE);
+        list(
+                optional(ENOSYS),
+                SystemCall.IO_SETUP,
+                SystemCall.PERF_EVENT_OPEN,
+                SystemCall.SECCOMP,
+                SystemCall.LANDLOCK_CREATE_RULESET,
+                SystemCall.SCHED_GETATTR,
+                SystemCall.SCHED_SETATTR,
+                SystemCall.NAME_TO_HANDLE_AT,
+                SystemCall.USERFAULTFD,
+                SystemCall.MEMFD_SECRET,
+                SystemCall.PROCESS_MADVISE,
+                SystemCall.PROCESS_MRELEASE,
+                SystemCall.MOVE_PAGES,
+                SystemCall.MIGRATE_PAGES,
+                SystemCall.SET_MEMPOLICY_HOME_NODE,
+                SystemCall.KCMP,
+                SystemCall.ADD_KEY,
+                SystemCall.REQUEST_KEY,
+                SystemCall.KEYCTL,
+                SystemCall.GET_ROBUST_LIST,
+                SystemCall.USTAT,
+                SystemCall.SYSFS,
+                SystemCall.TEE,
+                SystemCall.VMSPLICE);
+        list(
+                refused(ENOSYS),
+                SystemCall.SEMGET,
+                SystemCall.SEMOP,
+                SystemCall.SEMTIMEDOP,
+                SystemCall.SEMCTL,
+                SystemCall.MSGGET,
+                SystemCall.MSGSND,
+                SystemCall.MSGRCV,
+                SystemCall.MSGCTL,
+                SystemCall.MQ_OPEN,
+                SystemCall.MQ_UNLINK,
+                SystemCall.MQ_TIMEDSEND,
+                SystemCall.MQ_TIMEDRECEIVE,
+                SystemCall.MQ_NOTIFY,
+                SystemCall.MQ_GETSETATTR,
+                SystemCall.PTRACE,
+                SystemCall.PROCESS_VM_READV,
+                SystemCall.PROCESS_VM_WRITEV,
+                SystemCall.PIDFD_GETFD,
+                SystemCall.GETDENTS,
+                SystemCall.MODIFY_LDT,
+                SystemCall.SET_THREAD_AREA,
+                SystemCall.GET_THREAD_AREA,
+                SystemCall.REMAP_FILE_PAGES,
+                SystemCall.RESTART_SYSCALL,
+                SystemCall.IO_DESTROY,
+                SystemCall.IO_GETEVENTS,
+                SystemCall.IO_PGETEVENTS,
+                SystemCall.IO_SUBMIT,
+                SystemCall.IO_CANCEL,
+                SystemCall.IO_URING_ENTER,
+                SystemCall.IO_URING_REGISTER,
+                SystemCall.FANOTIFY_MARK,
+                SystemCall.LANDLOCK_ADD_RULE,
+                SystemCall.LANDLOCK_RESTRICT_SELF);
+        list(NEWER, SystemCall.UNKNOWN);
+    }
+
+    private CallSupport() {}
+
+    private static void list(Support support, SystemCall... calls) {
+        Stream.of(calls).forEach(call -> LISTED.put(call, support));
+    }
+
+    static Feature of(SystemCall call) {
+        return Feature.of(call.toString(), LISTED.getOrDefault(call, Support.SUPPORTED));
+    }
+
+    /// All calls in the order of their names, for the reference page.
+    static List<Feature> features() {
+        return Stream.concat(
+                        Stream.of(SystemCall.values())
+                                .filter(it ->
+                                        it != SystemCall.CLOCK_SPIN && it != SystemCall.UNKNOWN)
+                                .map(CallSupport::of)
+                                .sorted(Comparator.comparing(Feature::name)),
+                        Stream.of(Feature.of("syscall:NUMBER", NEWER)))
+                .toList();
+    }
+}

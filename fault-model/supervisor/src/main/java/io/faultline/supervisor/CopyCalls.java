@@ -1,0 +1,128 @@
+package io.faultline.supervisor;
+
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
+import io.faultline.linux.OpenFlags;
+import io.faultline.linux.abi.Flag;
+import io.faultline.supervisor.file.OpenFile;
+import io.faultline.supervisor.file.OpenFileDescription;
+import io.faultline.supervisor.file.Pipe;
+import io.faultline.supervisor.file.SeekableFile;
+
+import java.util.function.IntConsumer;
+
+/// The simulated kernel's handlers for the calls that copy between two descriptors: `sendfile`,
+/// `splice` and `copy_file_range`.
+record CopyCalls(Kernel kernel, TransferCalls transfers) {
+    /// How much one call copies into a file.
+    private static final int LONGEST_FILE_COPY = 1 << 26;
+
+    /// One side of a copy.
+    ///
+    /// @param offset the address of the position in a file; 0 for its file offset
+    private record End(OpenFileDescription description, long offset) {
+        long position(InterceptedCall call) {
+            if (offset == 0) {
+                return description instanceof SeekableFile file ? file.position() : 0;
+            }
+            ErrnoException.failIf(!(description instanceof SeekableFile), Errno.ESPIPE);
+            long position = call.memory.readLong(offset);
+            ErrnoException.failIf(position < 0, Errno.EINVAL);
+            return position;
+        }
+    }
+
+    long sendfile(InterceptedCall call) {
+        return copy(
+                call,
+                new End(call.description(1, OpenFile.class, Errno.EINVAL), call.arg(2)),
+                new End(call.description(0), 0),
+                call.arg(3),
+                0);
+    }
+
+    long splice(InterceptedCall call) {
+        int flags = kernel.require(Flag.Group.SPLICE, call.intArg(5));
+        ErrnoException.failIf(
+                !(call.description(0) instanceof Pipe.End)
+                        && !(call.description(2) instanceof Pipe.End),
+                Errno.EINVAL);
+        return copy(call, Flag.SPLICE_F_NONBLOCK.isIn(flags) ? Flag.MSG_DONTWAIT.bit() : 0);
+    }
+
+    long copyFileRange(InterceptedCall call) {
+        var source = call.description(0, OpenFile.class, Errno.EINVAL);
+        var sink = call.description(2, OpenFile.class, Errno.EINVAL);
+        ErrnoException.failIf(call.intArg(5) != 0, Errno.EINVAL);
+        ErrnoException.failIf(source.isDirectory() || sink.isDirectory(), Errno.EISDIR);
+        ErrnoException.failIf(OpenFlags.has(sink.flags(), OpenFlags.APPEND), Errno.EBADF);
+        return copy(call, 0);
+    }
+
+    /// `splice` and `copy_file_range` have the same arguments.
+    private long copy(InterceptedCall call, int flags) {
+        return copy(
+                call,
+                new End(call.description(0), call.arg(1)),
+                new End(call.description(2), call.arg(3)),
+                call.arg(4),
+                flags);
+    }
+
+    /// Takes from the source only what the sink has accepted.
+    ///
+    /// @param flags of `send(2)`
+    private long copy(InterceptedCall call, End source, End sink, long length, int flags) {
+        ErrnoException.failIf(
+                !source.description.isReadable() || !sink.description.isWritable(), Errno.EBADF);
+        ErrnoException.failIf(
+                length < 0
+                        || sink.description instanceof OpenFile
+                                && OpenFlags.has(sink.description.flags(), OpenFlags.APPEND),
+                Errno.EINVAL);
+        long from = source.position(call);
+        long to = sink.position(call);
+        int limit =
+                (int)
+                        Math.min(
+                                length,
+                                sink.description instanceof OpenFile
+                                        ? LONGEST_FILE_COPY
+                                        : TransferCalls.STREAM_CHUNK);
+        byte[] data;
+        try {
+            data =
+                    source.description instanceof SeekableFile file
+                            ? file.readAt(from, limit)
+                            : source.description.peek(limit);
+        } catch (ErrnoException e) {
+            return transfers.failOrBlock(
+                    call, source.description, OpenFileDescription.IN, flags, e.errno());
+        }
+        if (data.length == 0) {
+            return 0;
+        }
+        IntConsumer copied =
+                count -> {
+                    if (!(source.description instanceof SeekableFile file)) {
+                        source.description.read(count);
+                    } else if (source.offset == 0) {
+                        file.moveTo(from + count);
+                    }
+                    call.memory.writeLongs(source.offset, from + count);
+                    call.memory.writeLongs(sink.offset, to + count);
+                };
+        if (sink.description instanceof OpenFile file) {
+            return transfers.writeFile(
+                    call, file, data, sink.offset == 0 ? TransferCalls.CURRENT : to, 0, copied);
+        }
+        try {
+            int count = sink.description.write(TransferCalls.traced(call, data));
+            copied.accept(count);
+            return count;
+        } catch (ErrnoException e) {
+            return transfers.failOrBlock(
+                    call, sink.description, OpenFileDescription.OUT, flags, e.errno());
+        }
+    }
+}

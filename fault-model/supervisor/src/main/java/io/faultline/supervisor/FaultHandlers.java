@@ -1,0 +1,60 @@
+package io.faultline.supervisor;
+
+import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.amd64.SystemCall;
+import io.faultline.supervisor.ptrace.SharedPages;
+
+/// Keeps a guest's `SIGSEGV` handler safe from the trap of `rdtsc`. That trap is a `SIGSEGV`, and
+/// if the signal is blocked, Linux unblocks it and resets the handler before the supervisor can
+/// intervene (`force_sig_info_to_task`).
+record FaultHandlers(Kernel kernel) {
+    /// The size of the kernel's `struct sigaction`, and the offset of its flags.
+    private static final int ACTION_SIZE = 32;
+
+    private static final int FLAGS = 8;
+    private static final long SIG_IGN = 1;
+    private static final long SA_RESETHAND = 0x8000_0000L;
+
+    /// Records the action if a thread has stopped at `rt_sigaction`. The call then goes to the real
+    /// kernel, and takes no virtual time, as for any other signal.
+    ///
+    /// @return whether it is that call
+    boolean observe(GuestThread thread) {
+        var registers = thread.tracee.registers();
+        if (registers.callNumber() != SystemCall.RT_SIGACTION.number()) {
+            return false;
+        }
+        if (registers.argument(1) != 0) {
+            var action = thread.tracee.memory().readMapped(registers.argument(1), ACTION_SIZE);
+            thread.process.faultAction = Abi.struct(action).getLong() == 0 ? null : action;
+        }
+        return true;
+    }
+
+    /// A real `SIGSEGV` is about to be delivered.
+    void delivered(GuestProcess process) {
+        if (process.faultAction != null
+                && (Abi.struct(process.faultAction).getLong(FLAGS) & SA_RESETHAND) != 0) {
+            process.faultAction = null;
+        }
+    }
+
+    /// Undoes the reset, if the trap that has just been handled has caused one.
+    void restore(GuestThread thread) {
+        var action = thread.process.faultAction;
+        if (action == null || !kernel.signals().hasDefaultAction(thread, SignalDelivery.SIGSEGV)) {
+            return;
+        }
+        var tracee = thread.tracee;
+        tracee.memory().write(SharedPages.SCRATCH, action);
+        tracee.executeAside(
+                SystemCall.RT_SIGACTION,
+                SignalDelivery.SIGSEGV,
+                SharedPages.SCRATCH,
+                0,
+                Long.BYTES);
+        if (Abi.struct(action).getLong() != SIG_IGN) {
+            tracee.setSignalMask(tracee.signalMask() | PendingSignals.bit(SignalDelivery.SIGSEGV));
+        }
+    }
+}

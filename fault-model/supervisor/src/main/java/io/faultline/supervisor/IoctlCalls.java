@@ -1,0 +1,165 @@
+package io.faultline.supervisor;
+
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
+import io.faultline.linux.OpenFlags;
+import io.faultline.linux.abi.AddressFamily;
+import io.faultline.linux.abi.Ioctl;
+import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.file.GuestSocket;
+import io.faultline.supervisor.file.InetSocket;
+import io.faultline.supervisor.file.NetworkInterface;
+import io.faultline.supervisor.ptrace.GuestText;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+
+/// The simulated kernel's handler for `ioctl(2)`: the requests for any descriptor, and those of
+/// `netdevice(7)`.
+record IoctlCalls(Kernel kernel) {
+    /// The size of `struct ifreq`, and of the name with which it begins.
+    private static final int REQUEST_SIZE = 40;
+
+    private static final int NAME_SIZE = 16;
+    private static final int QUEUE_LENGTH = 1000;
+
+    long ioctl(InterceptedCall call) {
+        var description = call.description(0);
+        var request = kernel.lookUp(Ioctl.TABLE, call.intArg(1));
+        return switch (request) {
+            case FIONREAD -> store(call, description.available());
+            case FIONBIO -> setFlag(call, OpenFlags.NON_BLOCKING);
+            case FIOASYNC -> setFlag(call, OpenFlags.ASYNC);
+            case FIOCLEX, FIONCLEX -> {
+                call.process.descriptors.setCloseOnExec(call.intArg(0), request == Ioctl.FIOCLEX);
+                yield 0;
+            }
+            case SIOCOUTQ ->
+                    store(call, call.description(0, GuestSocket.class, Errno.ENOTTY).outgoing());
+            case SIOCOUTQNSD ->
+                    store(
+                            call,
+                            (int)
+                                    call.description(0, InetSocket.class, Errno.ENOTTY)
+                                            .tcp()
+                                            .info()
+                                            .unsent());
+            case SIOCGIFCONF -> listInterfaces(call);
+            case SIOCGIFNAME -> interfaceName(call);
+            case SIOCGIFINDEX -> describe(call, (it, value) -> value.putInt(it.index()));
+            case SIOCGIFFLAGS -> describe(call, (it, value) -> value.putShort((short) it.flags()));
+            case SIOCGIFMTU -> describe(call, (it, value) -> value.putInt(it.mtu()));
+            case SIOCGIFTXQLEN -> describe(call, (_, value) -> value.putInt(QUEUE_LENGTH));
+            case SIOCGIFADDR -> describe(call, (it, value) -> putAddress(value, it.address()));
+            case SIOCGIFNETMASK ->
+                    describe(call, (_, value) -> putAddress(value, NetworkInterface.NETMASK));
+            case SIOCGIFBRDADDR ->
+                    describe(
+                            call,
+                            (it, value) ->
+                                    putAddress(value, it.address() | ~NetworkInterface.NETMASK));
+            case SIOCGIFHWADDR ->
+                    describe(
+                            call,
+                            (it, value) ->
+                                    value.putShort((short) it.hardwareType())
+                                            .put(it.hardwareAddress()));
+            case TCGETS,
+                    TCSETS,
+                    TCSETSW,
+                    TCSETSF,
+                    TCGETA,
+                    TCSBRK,
+                    TCXONC,
+                    TCFLSH,
+                    TIOCSCTTY,
+                    TIOCGPGRP,
+                    TIOCSPGRP,
+                    TIOCGWINSZ,
+                    TIOCSWINSZ,
+                    TIOCNOTTY,
+                    TIOCGSID,
+                    TCGETS2,
+                    TIOCGPTN,
+                    BLKSSZGET,
+                    BLKGETSIZE64,
+                    FICLONE,
+                    FICLONERANGE,
+                    FS_IOC_GETFLAGS,
+                    FS_IOC_SETFLAGS,
+                    FS_IOC_GETVERSION,
+                    FS_IOC_FSGETXATTR,
+                    FS_IOC_FIEMAP,
+                    RNDGETENTCNT,
+                    SIOCETHTOOL,
+                    SIOCATMARK ->
+                    throw kernel.refuse(request);
+        };
+    }
+
+    private static long store(InterceptedCall call, int value) {
+        call.memory.writeInt(call.arg(2), value);
+        return 0;
+    }
+
+    private static long setFlag(InterceptedCall call, int flag) {
+        var description = call.description(0);
+        description.setFlags(
+                call.memory.readInt(call.arg(2)) == 0
+                        ? description.flags() & ~flag
+                        : description.flags() | flag);
+        return 0;
+    }
+
+    private List<NetworkInterface> interfaces(InterceptedCall call) {
+        call.description(0, GuestSocket.class, Errno.ENOTTY);
+        return NetworkInterface.of(kernel.host().sockets().address());
+    }
+
+    private NetworkInterface find(InterceptedCall call, Predicate<NetworkInterface> which) {
+        return interfaces(call).stream()
+                .filter(which)
+                .findFirst()
+                .orElseThrow(() -> new ErrnoException(Errno.ENODEV));
+    }
+
+    private static ByteBuffer request(NetworkInterface named) {
+        return Abi.struct(REQUEST_SIZE).put(GuestText.encode(named.name())).position(NAME_SIZE);
+    }
+
+    private static ByteBuffer putAddress(ByteBuffer value, int address) {
+        return value.putInt(AddressFamily.AF_INET.number()).putInt(Integer.reverseBytes(address));
+    }
+
+    private long describe(
+            InterceptedCall call, BiFunction<NetworkInterface, ByteBuffer, ByteBuffer> value) {
+        var name = call.memory.readString(call.arg(2));
+        var found = find(call, it -> it.name().equals(name));
+        call.memory.write(call.arg(2), value.apply(found, request(found)));
+        return 0;
+    }
+
+    private long interfaceName(InterceptedCall call) {
+        int index = call.memory.readInt(call.arg(2) + NAME_SIZE);
+        call.memory.write(
+                call.arg(2), request(find(call, it -> it.index() == index)).putInt(index));
+        return 0;
+    }
+
+    /// Without a buffer, it only reports the size.
+    private long listInterfaces(InterceptedCall call) {
+        long buffer = call.memory.readLong(call.arg(2) + Long.BYTES);
+        int length = 0;
+        for (var each : interfaces(call)) {
+            if (buffer == 0 || length + REQUEST_SIZE <= call.memory.readInt(call.arg(2))) {
+                call.memory.write(
+                        buffer == 0 ? 0 : buffer + length,
+                        putAddress(request(each), each.address()));
+                length += REQUEST_SIZE;
+            }
+        }
+        return store(call, length);
+    }
+}

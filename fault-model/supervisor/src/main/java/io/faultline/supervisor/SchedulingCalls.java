@@ -1,0 +1,156 @@
+package io.faultline.supervisor;
+
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
+import io.faultline.linux.abi.Resource;
+import io.faultline.supervisor.ptrace.GuestLauncher;
+
+import java.util.Set;
+
+/// The simulated kernel's handlers for resource limits, priorities, scheduling policies and
+/// processor affinity. Only the limits have an effect: the seed chooses which thread runs.
+record SchedulingCalls(Kernel kernel) {
+    private static final int SCHED_FIFO = 1;
+    private static final int SCHED_RR = 2;
+
+    /// `SCHED_OTHER`, `SCHED_BATCH` and `SCHED_IDLE`, which any user may choose.
+    private static final Set<Integer> ORDINARY = Set.of(0, 3, 5);
+
+    private static final int SCHED_RESET_ON_FORK = 0x4000_0000;
+    private static final int HIGHEST_PRIORITY = 99;
+    private static final int LEAST_NICE = -20;
+    private static final int MOST_NICE = 19;
+    private static final int PRIO_PROCESS = 0;
+    private static final int PRIO_USER = 2;
+    private static final long ALL_PROCESSORS = (1 << MachineCalls.PROCESSORS) - 1;
+
+    /// What a process has set.
+    record Settings(int policy, int nice, long processors) {
+        static final Settings DEFAULT = new Settings(0, 0, ALL_PROCESSORS);
+    }
+
+    /// @param id of a process or of one of its threads; 0 for the caller
+    private GuestProcess target(InterceptedCall call, int id) {
+        ErrnoException.failIf(id < 0, Errno.EINVAL);
+        return id == 0 ? call.process : kernel.processes().thread(id).process;
+    }
+
+    /// As `prlimit(2)`.
+    long limit(InterceptedCall call, int id, int number, long wanted, long previous) {
+        var process = target(call, id);
+        var resource = kernel.lookUp(Resource.TABLE, number);
+        var old = process.limits.get(resource);
+        if (wanted != 0) {
+            process.limits.set(
+                    resource,
+                    call.memory.readLong(wanted),
+                    call.memory.readLong(wanted + Long.BYTES));
+            long soft = process.limits.soft(resource);
+            if (resource == Resource.RLIMIT_NOFILE) {
+                process.descriptors.setLimit((int) soft);
+            } else if (resource == Resource.RLIMIT_AS
+                    || resource == Resource.RLIMIT_DATA
+                    || resource == Resource.RLIMIT_STACK) {
+                // Linux places mappings differently if the stack has no limit.
+                process.leader.setLimit(
+                        resource,
+                        resource == Resource.RLIMIT_STACK && soft == Long.MAX_VALUE
+                                ? GuestLauncher.STACK
+                                : process.limits.get(resource).soft());
+            }
+        }
+        call.memory.writeLongs(previous, old.soft(), old.hard());
+        return 0;
+    }
+
+    private GuestProcess priorityTarget(InterceptedCall call) {
+        ErrnoException.failIf(
+                call.intArg(0) < PRIO_PROCESS || call.intArg(0) > PRIO_USER, Errno.EINVAL);
+        return target(call, call.intArg(0) == PRIO_PROCESS ? call.intArg(1) : 0);
+    }
+
+    /// The raw call returns 20 minus the nice value.
+    long getpriority(InterceptedCall call) {
+        return -LEAST_NICE - priorityTarget(call).scheduling.nice;
+    }
+
+    long setpriority(InterceptedCall call) {
+        var process = priorityTarget(call);
+        process.scheduling =
+                new Settings(
+                        process.scheduling.policy,
+                        Math.clamp(call.intArg(2), LEAST_NICE, MOST_NICE),
+                        process.scheduling.processors);
+        return 0;
+    }
+
+    long getScheduler(InterceptedCall call) {
+        return target(call, call.intArg(0)).scheduling.policy;
+    }
+
+    long setScheduler(InterceptedCall call) {
+        var process = target(call, call.intArg(0));
+        int policy = call.intArg(1) & ~SCHED_RESET_ON_FORK;
+        int priority = call.memory.readInt(call.arg(2));
+        ErrnoException.failIf(
+                priority < priorityBound(policy, 1)
+                        || priority > priorityBound(policy, HIGHEST_PRIORITY),
+                Errno.EINVAL);
+        ErrnoException.failIf(!ORDINARY.contains(policy), Errno.EPERM);
+        process.scheduling =
+                new Settings(policy, process.scheduling.nice, process.scheduling.processors);
+        return 0;
+    }
+
+    long priorityMin(InterceptedCall call) {
+        return priorityBound(call.intArg(0), 1);
+    }
+
+    long priorityMax(InterceptedCall call) {
+        return priorityBound(call.intArg(0), HIGHEST_PRIORITY);
+    }
+
+    private static int priorityBound(int policy, int ofRealTime) {
+        ErrnoException.failIf(
+                policy != SCHED_FIFO && policy != SCHED_RR && !ORDINARY.contains(policy),
+                Errno.EINVAL);
+        return ORDINARY.contains(policy) ? 0 : ofRealTime;
+    }
+
+    long getParam(InterceptedCall call) {
+        target(call, call.intArg(0));
+        call.memory.writeInt(call.arg(1), 0);
+        return 0;
+    }
+
+    long setParam(InterceptedCall call) {
+        target(call, call.intArg(0));
+        return call.memory.readInt(call.arg(1)) == 0 ? 0 : -Errno.EINVAL;
+    }
+
+    long roundRobinInterval(InterceptedCall call) {
+        target(call, call.intArg(0));
+        call.writeTimespec(call.arg(1), 0);
+        return 0;
+    }
+
+    long getAffinity(InterceptedCall call) {
+        ErrnoException.failIf(call.intArg(1) < Long.BYTES, Errno.EINVAL);
+        ErrnoException.failIf(call.intArg(0) < 0, Errno.ESRCH);
+        call.memory.writeLongs(call.arg(2), target(call, call.intArg(0)).scheduling.processors);
+        return Long.BYTES;
+    }
+
+    long setAffinity(InterceptedCall call) {
+        ErrnoException.failIf(call.intArg(0) < 0, Errno.ESRCH);
+        var process = target(call, call.intArg(0));
+        long processors =
+                call.intArg(1) <= 0 ? 0 : call.memory.read(call.arg(2), 1)[0] & ALL_PROCESSORS;
+        ErrnoException.failIf(processors == 0, Errno.EINVAL);
+        if (process.threads.size() == 1) {
+            process.scheduling =
+                    new Settings(process.scheduling.policy, process.scheduling.nice, processors);
+        }
+        return 0;
+    }
+}

@@ -1,0 +1,57 @@
+package io.faultline.supervisor;
+
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
+import io.faultline.supervisor.file.EventCounter;
+
+import java.util.Optional;
+
+/// A `timerfd_create(2)` descriptor of a native guest.
+final class TimerFile extends EventCounter {
+    final IntervalTimer timer;
+    final boolean isRealtime;
+    private boolean isCancelled;
+
+    TimerFile(Kernel kernel, boolean isRealtime, int flags) {
+        super(0, false, flags, kernel.scheduler()::recheck);
+        this.isRealtime = isRealtime;
+        timer = new IntervalTimer(kernel, Optional.empty(), this::add);
+    }
+
+    /// Discards the expirations before the timer is set again.
+    ///
+    /// @param cancelsOnSet whether the next read fails if the real-time clock is set
+    void restart(boolean cancelsOnSet) {
+        reset();
+        isCancelled = false;
+        timer.onClockSet(() -> {
+            isCancelled |= cancelsOnSet;
+            changed(IN);
+        });
+    }
+
+    @Override
+    public int ready() {
+        return isCancelled ? IN : super.ready() & IN;
+    }
+
+    @Override
+    public byte[] read(int limit) {
+        if (isCancelled) {
+            isCancelled = false;
+            reset();
+            throw new ErrnoException(Errno.ECANCELED);
+        }
+        return super.read(limit);
+    }
+
+    @Override
+    public int write(byte[] data) {
+        throw new ErrnoException(Errno.EINVAL);
+    }
+
+    @Override
+    protected void closed() {
+        timer.cancel();
+    }
+}

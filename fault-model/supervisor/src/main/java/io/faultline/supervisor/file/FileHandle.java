@@ -1,0 +1,8 @@
+package io.faultline.supervisor.file;
+
+import io.faultline.supervisor.file.MountTable.Mount;
+
+/// A file whose attributes a guest reads or changes, reached by its name or by a descriptor.
+///
+/// @param path by which the real file can be opened now
+public record FileHandle(String path, FileNode node, Mount mount) {}

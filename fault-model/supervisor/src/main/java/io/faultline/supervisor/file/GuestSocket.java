@@ -1,0 +1,78 @@
+package io.faultline.supervisor.file;
+
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
+import io.faultline.linux.OpenFlags;
+import io.faultline.linux.abi.AddressFamily;
+import io.faultline.linux.abi.SocketOption;
+
+import java.util.EnumMap;
+import java.util.Map;
+
+/// The base class of a native guest's sockets. It holds the timeouts, and the integer options of
+/// the sockets that the simulated network does not know.
+public abstract sealed class GuestSocket extends OpenFileDescription
+        permits InetSocket, UnixSocket, NetlinkSocket {
+    /// `rmem_default` and `wmem_default`, which equal their maximums.
+    static final int DEFAULT_BUFFER = 212_992;
+
+    private final Map<SocketOption, Integer> options = new EnumMap<>(SocketOption.class);
+    private long readTimeout;
+    private long writeTimeout;
+
+    GuestSocket(int flags, Runnable listener) {
+        super(flags | OpenFlags.READ_WRITE, listener);
+    }
+
+    public abstract AddressFamily family();
+
+    public abstract SocketType socketType();
+
+    /// The whole length of the message that was read or peeked at last; 0 for a stream.
+    public abstract int messageLength();
+
+    public boolean isListening() {
+        return false;
+    }
+
+    /// Returns and clears the pending error; 0 for none.
+    public int takeError() {
+        return 0;
+    }
+
+    /// The bytes that it has written, and that the peer has not yet taken (`SIOCOUTQ`).
+    public int outgoing() {
+        return 0;
+    }
+
+    /// The size of a buffer is half of what Linux reports, as the program has set it.
+    public int option(SocketOption option) {
+        boolean isBuffer = option == SocketOption.SO_SNDBUF || option == SocketOption.SO_RCVBUF;
+        return isBuffer
+                ? Math.min(options.getOrDefault(option, DEFAULT_BUFFER / 2), DEFAULT_BUFFER)
+                : options.getOrDefault(option, option.initial());
+    }
+
+    public void setOption(SocketOption option, int value) {
+        options.put(
+                option, option.stored(value).orElseThrow(() -> new ErrnoException(Errno.EINVAL)));
+    }
+
+    /// How many nanoseconds a call may wait for [#IN] or [#OUT]; 0 for no limit.
+    public final long timeout(int event) {
+        return event == IN ? readTimeout : writeTimeout;
+    }
+
+    public final void setTimeout(int event, long nanos) {
+        if (event == IN) {
+            readTimeout = nanos;
+        } else {
+            writeTimeout = nanos;
+        }
+    }
+
+    @Override
+    protected final FileType type() {
+        return FileType.SOCKET;
+    }
+}

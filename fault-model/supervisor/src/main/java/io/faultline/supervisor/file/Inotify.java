@@ -1,0 +1,144 @@
+package io.faultline.supervisor.file;
+
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
+import io.faultline.linux.OpenFlags;
+import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.ptrace.GuestText;
+
+import java.io.ByteArrayOutputStream;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// A simulated `inotify(7)` instance: a native guest's watches, and its queue of events.
+public final class Inotify extends OpenFileDescription {
+    static final int IN_ACCESS = 0x1;
+    static final int IN_MODIFY = 0x2;
+    static final int IN_ATTRIB = 0x4;
+    static final int IN_CLOSE_WRITE = 0x8;
+    static final int IN_CLOSE_NOWRITE = 0x10;
+    static final int IN_OPEN = 0x20;
+    static final int IN_MOVED_FROM = 0x40;
+    static final int IN_MOVED_TO = 0x80;
+    static final int IN_CREATE = 0x100;
+    static final int IN_DELETE = 0x200;
+    static final int IN_DELETE_SELF = 0x400;
+    static final int IN_MOVE_SELF = 0x800;
+    static final int IN_ISDIR = 0x4000_0000;
+    public static final int IN_ONLYDIR = 0x100_0000;
+    public static final int IN_DONT_FOLLOW = 0x200_0000;
+
+    /// `/proc/sys/fs/inotify/max_queued_events`.
+    public static final int LONGEST_QUEUE = 16_384;
+
+    private static final int IN_ALL_EVENTS = 0xFFF;
+    private static final int IN_Q_OVERFLOW = 0x4000;
+    private static final int IN_IGNORED = 0x8000;
+    private static final int IN_MASK_CREATE = 0x1000_0000;
+    private static final int IN_MASK_ADD = 0x2000_0000;
+    private static final int IN_ONESHOT = 0x8000_0000;
+    private static final int HEADER = 16;
+
+    private final List<Inotify> instances;
+    private final Map<FileNode, Watch> watches =
+            new HashMap<>(); // searched only for unique numbers
+    private final Deque<Event> events = new ArrayDeque<>();
+    private int lastNumber;
+
+    private record Watch(int number, int mask) {}
+
+    private record Event(int watch, int mask, int cookie, String name) {
+        /// As `struct inotify_event`.
+        byte[] encode() {
+            var text = GuestText.encode(name);
+            int length = name.isEmpty() ? 0 : Math.ceilDiv(text.length + 1, HEADER) * HEADER;
+            return Abi.struct(HEADER + length)
+                    .putInt(watch)
+                    .putInt(mask)
+                    .putInt(cookie)
+                    .putInt(length)
+                    .put(text)
+                    .array();
+        }
+    }
+
+    /// @param instances those of the host, which this one joins until it is closed
+    Inotify(List<Inotify> instances, int flags, Runnable listener) {
+        super(flags, listener);
+        this.instances = instances;
+        instances.add(this);
+    }
+
+    /// As `inotify_add_watch(2)`.
+    public int watch(FileNode file, int mask) {
+        ErrnoException.failIf(mask == 0, Errno.EINVAL);
+        var old = watches.get(file);
+        ErrnoException.failIf(old != null && OpenFlags.has(mask, IN_MASK_CREATE), Errno.EEXIST);
+        var watch =
+                old == null
+                        ? new Watch(++lastNumber, mask)
+                        : new Watch(
+                                old.number,
+                                OpenFlags.has(mask, IN_MASK_ADD) ? old.mask | mask : mask);
+        watches.put(file, watch);
+        return watch.number;
+    }
+
+    public void unwatch(int number) {
+        ErrnoException.failIf(!watches.values().removeIf(it -> it.number == number), Errno.EINVAL);
+        add(new Event(number, IN_IGNORED, 0, ""));
+    }
+
+    /// @param name of an entry of the watched directory; empty for the watched file itself
+    void signal(FileNode file, int mask, int cookie, String name) {
+        var watch = watches.get(file);
+        if (watch == null) {
+            return;
+        }
+        boolean isWanted = OpenFlags.has(watch.mask & IN_ALL_EVENTS, mask);
+        if (isWanted) {
+            add(new Event(watch.number, mask, cookie, name));
+        }
+        if (mask == IN_DELETE_SELF || isWanted && OpenFlags.has(watch.mask, IN_ONESHOT)) {
+            unwatch(watch.number);
+        }
+    }
+
+    /// Linux merges an event with an equal one before it.
+    private void add(Event event) {
+        var queued = events.size() < LONGEST_QUEUE ? event : new Event(-1, IN_Q_OVERFLOW, 0, "");
+        if (!queued.equals(events.peekLast())) {
+            events.add(queued);
+            changed(IN);
+        }
+    }
+
+    @Override
+    public int ready() {
+        return events.isEmpty() ? 0 : IN;
+    }
+
+    @Override
+    public int available() {
+        return events.stream().mapToInt(it -> it.encode().length).sum();
+    }
+
+    @Override
+    public byte[] read(int limit) {
+        ErrnoException.failIf(events.isEmpty(), Errno.EAGAIN);
+        var bytes = new ByteArrayOutputStream();
+        while (!events.isEmpty() && bytes.size() + events.getFirst().encode().length <= limit) {
+            bytes.writeBytes(events.remove().encode());
+        }
+        ErrnoException.failIf(bytes.size() == 0, Errno.EINVAL);
+        return bytes.toByteArray();
+    }
+
+    @Override
+    protected void closed() {
+        instances.remove(this);
+    }
+}

@@ -1,0 +1,34 @@
+package io.faultline.supervisor.file;
+
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
+import io.faultline.linux.OpenFlags;
+
+import java.util.stream.Stream;
+
+/// The types of `socket(2)`.
+public enum SocketType {
+    STREAM(1),
+    DATAGRAM(2),
+    RAW(3),
+    SEQUENCED(5);
+
+    private static final int TYPE_BITS = 0xF;
+
+    public final int code;
+
+    SocketType(int code) {
+        this.code = code;
+    }
+
+    /// @param argument of `socket`, which may include `SOCK_NONBLOCK` and `SOCK_CLOEXEC`
+    public static SocketType of(int argument) {
+        ErrnoException.failIf(
+                (argument & ~(TYPE_BITS | OpenFlags.NON_BLOCKING | OpenFlags.CLOSE_ON_EXEC)) != 0,
+                Errno.EINVAL);
+        return Stream.of(values())
+                .filter(it -> it.code == (argument & TYPE_BITS))
+                .findFirst()
+                .orElseThrow(() -> new ErrnoException(Errno.ESOCKTNOSUPPORT));
+    }
+}
