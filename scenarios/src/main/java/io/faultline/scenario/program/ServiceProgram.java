@@ -87,7 +87,10 @@ public final class ServiceProgram {
                             .launch(
                                     real.installation(),
                                     request.service().port(),
-                                    new NativeServer.Member(host, hosts),
+                                    new NativeServer.Member(
+                                            host,
+                                            hosts,
+                                            request.settings().superuser().orElse(true)),
                                     request.server()
                                             .settings(
                                                     real.installation(),

@@ -6,6 +6,7 @@ import io.faultline.linux.TcpCalls;
 import io.faultline.linux.UdpCalls;
 import io.faultline.model.runtime.SocketFilter;
 
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -26,6 +27,7 @@ final class ClientGate implements SocketFilter {
     private final Supplier<LoginInterceptor> logins;
     private final UnaryOperator<TcpCalls> tap;
     private final Provisioner provisioner;
+    private final ClusterSetup cluster;
 
     /// The listener that is open before the server has bound its own; else null.
     private TcpCalls early;
@@ -38,6 +40,7 @@ final class ClientGate implements SocketFilter {
             int port,
             boolean isFirstStart,
             Supplier<LoginInterceptor> logins,
+            List<LoginInterceptor.Provision> clusterSetup,
             UnaryOperator<TcpCalls> tap,
             Consumer<Runnable> later) {
         this.network = network;
@@ -45,6 +48,7 @@ final class ClientGate implements SocketFilter {
         this.logins = logins;
         this.tap = tap;
         provisioner = new Provisioner(network, port, later);
+        cluster = new ClusterSetup(provisioner, clusterSetup);
         if (isFirstStart) {
             early = network.tcp();
             early.setOption(SOL_SOCKET, SO_REUSEADDR, 1);
@@ -98,6 +102,9 @@ final class ClientGate implements SocketFilter {
         if (listener != null && listener.isListening) {
             holding = null;
             listener.changed();
+        }
+        if (holding == null) {
+            cluster.serverIsIdle();
         }
     }
 

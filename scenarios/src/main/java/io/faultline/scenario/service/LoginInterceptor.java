@@ -27,10 +27,15 @@ interface LoginInterceptor {
         }
     }
 
-    /// Creates a user or database, in a separate administrator session.
+    /// Creates a user, a database or a cluster, in a separate administrator session.
     interface Provision {
-        /// All client messages of the session, including the one that ends it.
+        /// All client messages of the session, including any that ends it.
         byte[] request();
+
+        /// Whether the session is over, although the server has not closed it.
+        default boolean isAnswered(byte[] response) {
+            return false;
+        }
 
         /// @param response everything that the server sent in the session
         /// @return if the session failed, the error to send to the client before disconnecting it

@@ -72,7 +72,7 @@ final class MariaDbLaunch extends NativeServer {
     }
 
     @Override
-    LoginInterceptor login(Map<String, String> settings) {
+    LoginInterceptor login(Map<String, String> settings, Member member) {
         return new MariaDbLogin();
     }
 }

@@ -1,12 +1,23 @@
 package io.faultline.scenario.service;
 
+import io.faultline.model.fault.RoleRule;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
-/// Configures and starts a real standalone MongoDB server (`mongod`) on a simulated host.
+/// Configures and starts a real MongoDB server (`mongod`) on a simulated host. Several hosts form a
+/// replica set, whose first primary is the first host.
 final class MongoDbLaunch extends NativeServer {
+    private static final String REPLICA_SET = "replSet";
+
+    /// The properties with this prefix are the `settings` of the replica set's configuration.
+    private static final String SET_SETTING = "settings.";
+
+    private static final int ALREADY_INITIALIZED = 23;
+
     MongoDbLaunch() {
         super(
                 new Origin(
@@ -18,21 +29,77 @@ final class MongoDbLaunch extends NativeServer {
 
     @Override
     Map<String, String> defaults(ServerInstallation installation, String host, List<String> hosts) {
-        return ordered(
-                "dbpath",
-                DATA,
-                "bind_ip",
-                ALL_ADDRESSES,
-                "nounixsocket",
-                "true",
-                "quiet",
-                "true",
-                "wiredTigerCacheSizeGB",
-                "0.25",
-                "wiredTigerEngineConfigString",
-                "log=(file_max=1MB,prealloc=false)",
-                "setParameter.diagnosticDataCollectionEnabled",
-                "false");
+        var settings =
+                ordered(
+                        "dbpath",
+                        DATA,
+                        "bind_ip",
+                        ALL_ADDRESSES,
+                        "nounixsocket",
+                        "true",
+                        "quiet",
+                        "true",
+                        "wiredTigerCacheSizeGB",
+                        "0.25",
+                        "wiredTigerEngineConfigString",
+                        "log=(file_max=1MB,prealloc=false)",
+                        "setParameter.diagnosticDataCollectionEnabled",
+                        "false");
+        if (hosts.size() > 1) {
+            settings.put(REPLICA_SET, "rs0");
+        }
+        return settings;
+    }
+
+    /// Without `replSetStepUp`, the set would have no primary for an election timeout.
+    @Override
+    List<LoginInterceptor.Provision> clusterSetup(
+            Map<String, String> settings, Member member, boolean isFirstStart) {
+        if (member.isAlone() || !member.isFirst()) {
+            return List.of();
+        }
+        var setSettings = new TreeMap<String, Object>();
+        settings.forEach((name, value) -> {
+            if (name.startsWith(SET_SETTING)) {
+                setSettings.put(name.substring(SET_SETTING.length()), typed(value));
+            }
+        });
+        var members =
+                member.hosts().stream()
+                        .map(host ->
+                                new TreeMap<>(
+                                        Map.of("_id", member.hosts().indexOf(host), "host", host)))
+                        .toList();
+        var initiate =
+                new MongoDbCommand(
+                        "replSetInitiate",
+                        new TreeMap<>(
+                                Map.of(
+                                        "_id",
+                                        settings.get(REPLICA_SET),
+                                        "members",
+                                        members,
+                                        "settings",
+                                        setSettings)),
+                        ALREADY_INITIALIZED);
+        return isFirstStart
+                ? List.of(initiate, new MongoDbCommand("replSetStepUp", 1))
+                : List.of(initiate);
+    }
+
+    private static Object typed(String value) {
+        if (value.equals("true") || value.equals("false")) {
+            return Boolean.valueOf(value);
+        }
+        return value.matches("-?\\d{1,9}") ? Integer.valueOf(value) : value;
+    }
+
+    @Override
+    public Optional<Map.Entry<String, RoleRule>> role() {
+        return role(
+                "primary",
+                "Transition to primary complete",
+                Optional.of("\"oldState\":\"PRIMARY\""));
     }
 
     /// An option without a value is `true` or `false`.
@@ -40,6 +107,9 @@ final class MongoDbLaunch extends NativeServer {
     List<String> command(ServerInstallation installation, Map<String, String> settings) {
         var words = new ArrayList<>(List.of(installation.executable().toString()));
         settings.forEach((name, value) -> {
+            if (name.startsWith(SET_SETTING) && settings.containsKey(REPLICA_SET)) {
+                return;
+            }
             if (name.contains(".")) {
                 words.add("--" + name.replaceFirst("\\.", "=") + "=" + value);
             } else if (!value.equals("false")) {

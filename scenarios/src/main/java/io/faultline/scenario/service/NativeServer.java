@@ -51,7 +51,8 @@ public abstract class NativeServer {
     /// One host of a service.
     ///
     /// @param hosts all hosts of the service; the first starts as the primary
-    public record Member(String host, List<String> hosts) {
+    /// @param hasSuperusers whether the accounts that are created for clients are superusers
+    public record Member(String host, List<String> hosts, boolean hasSuperusers) {
 
         boolean isAlone() {
             return hosts.size() == 1;
@@ -94,6 +95,12 @@ public abstract class NativeServer {
         return Optional.empty();
     }
 
+    /// The administrator's requests that form the cluster, once the server accepts connections.
+    List<LoginInterceptor.Provision> clusterSetup(
+            Map<String, String> settings, Member member, boolean isFirstStart) {
+        return List.of();
+    }
+
     /// The name of the role that accepts writes, and the log patterns that identify its holder.
     public Optional<Map.Entry<String, RoleRule>> role() {
         return Optional.empty();
@@ -122,7 +129,7 @@ public abstract class NativeServer {
     }
 
     /// Creates the interceptor that lets a new connection log in with any user and database.
-    LoginInterceptor login(Map<String, String> settings) {
+    LoginInterceptor login(Map<String, String> settings, Member member) {
         return LoginInterceptor.UNCHANGED;
     }
 
@@ -177,7 +184,8 @@ public abstract class NativeServer {
                                 network,
                                 port,
                                 isFirstStart,
-                                () -> login(settings),
+                                () -> login(settings, member),
+                                clusterSetup(settings, member, isFirstStart),
                                 socket ->
                                         log.recordsTransactions()
                                                 ? tapped(socket, network, log)

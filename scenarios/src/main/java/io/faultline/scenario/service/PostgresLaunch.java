@@ -22,6 +22,9 @@ final class PostgresLaunch extends NativeServer {
 
     private static final int STRATEGY = 15;
 
+    private static final String CONFIGURATION = "/etc/postgresql.conf";
+    private static final String CONFIG_FILE = "config_file";
+
     PostgresLaunch() {
         super(
                 new Origin(
@@ -41,6 +44,12 @@ final class PostgresLaunch extends NativeServer {
                         "",
                         "shared_buffers",
                         "16MB",
+                        "wal_buffers",
+                        "4MB",
+                        "min_wal_size",
+                        "80MB",
+                        "max_wal_size",
+                        "1GB",
                         "max_files_per_process",
                         "100",
                         "jit",
@@ -73,7 +82,33 @@ final class PostgresLaunch extends NativeServer {
 
     @Override
     List<String> command(ServerInstallation installation, Map<String, String> settings) {
-        return withOptions(installation, settings, "-D", DATA);
+        return withOptions(installation, Map.of(CONFIG_FILE, CONFIGURATION), "-D", DATA);
+    }
+
+    /// The settings follow the file that `initdb` has written. On the command line, they would
+    /// override `ALTER SYSTEM`.
+    @Override
+    Map<String, String> files(Map<String, String> settings, Member member) {
+        var text =
+                new StringBuilder(
+                        "include "
+                                + quoted(
+                                        settings.getOrDefault(
+                                                CONFIG_FILE, DATA + "/postgresql.conf"))
+                                + "\n");
+        settings.forEach((name, value) -> {
+            if (!name.equals(CONFIG_FILE)) {
+                text.append(name.replace('-', '_'))
+                        .append(" = ")
+                        .append(quoted(value))
+                        .append('\n');
+            }
+        });
+        return Map.of(CONFIGURATION, text.toString());
+    }
+
+    private static String quoted(String value) {
+        return "'" + value.replace("\\", "\\\\").replace("'", "''").replace("\n", "\\n") + "'";
     }
 
     /// The user's script runs in `template1`, so that every database has its result.
@@ -111,7 +146,7 @@ final class PostgresLaunch extends NativeServer {
                         .formatted(
                                 installation.tool("initdb"),
                                 DATA,
-                                ShellWords.joined(command(installation, settings)),
+                                ShellWords.joined(withOptions(installation, settings, "-D", DATA)),
                                 installation.tool("pg_isready"),
                                 installation.tool("psql"),
                                 ShellWords.joined(steps)));
@@ -130,8 +165,8 @@ final class PostgresLaunch extends NativeServer {
     }
 
     @Override
-    LoginInterceptor login(Map<String, String> settings) {
-        return new PostgresLogin();
+    LoginInterceptor login(Map<String, String> settings, Member member) {
+        return new PostgresLogin(member.hasSuperusers());
     }
 
     @Override

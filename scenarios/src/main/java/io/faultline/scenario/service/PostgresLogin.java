@@ -3,6 +3,7 @@ package io.faultline.scenario.service;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -30,6 +31,12 @@ final class PostgresLogin implements LoginInterceptor {
     /// read-only standby, which gets its roles and databases from the primary.
     private static final List<String> HARMLESS = List.of("42", "3D", "25006");
 
+    private final boolean createsSuperusers;
+
+    PostgresLogin(boolean createsSuperusers) {
+        this.createsSuperusers = createsSuperusers;
+    }
+
     @Override
     public Optional<Step> next(byte[] received) {
         if (received.length < HEADER) {
@@ -50,7 +57,7 @@ final class PostgresLogin implements LoginInterceptor {
                 : Optional.of(new Step(received.length, received, account(received, length), true));
     }
 
-    private static Optional<Provision> account(byte[] received, int length) {
+    private Optional<Provision> account(byte[] received, int length) {
         var words =
                 new String(received, HEADER, length - HEADER, StandardCharsets.UTF_8)
                         .split("\0", -1);
@@ -60,15 +67,43 @@ final class PostgresLogin implements LoginInterceptor {
         }
         var user = parameters.getOrDefault("user", "");
         var database = parameters.getOrDefault("database", "");
-        var account = new Account(user, database.isEmpty() ? user : database);
+        var account = new Account(user, database.isEmpty() ? user : database, createsSuperusers);
         return user.isEmpty()
                         || "true".equals(parameters.get("replication"))
-                        || account.equals(new Account(ADMINISTRATOR, ADMINISTRATOR))
+                        || account.equals(
+                                new Account(ADMINISTRATOR, ADMINISTRATOR, createsSuperusers))
                 ? Optional.empty()
                 : Optional.of(account);
     }
 
-    private record Account(String user, String database) implements Provision {
+    private record Account(String user, String database, boolean isSuperuser) implements Provision {
+        /// Each query is a transaction, which fails harmlessly if an earlier one has done its work.
+        /// The predefined roles exist from version 14 on.
+        private List<String> queries() {
+            var role = "CREATE ROLE " + quoted(user);
+            var owner =
+                    isSuperuser
+                            ? ""
+                            : "; ALTER DATABASE " + quoted(database) + " OWNER TO " + quoted(user);
+            var queries =
+                    new ArrayList<>(
+                            isSuperuser
+                                    ? List.of(role + " SUPERUSER LOGIN")
+                                    : List.of(
+                                            role
+                                                    + " LOGIN IN ROLE pg_read_all_data,"
+                                                    + " pg_write_all_data",
+                                            role + " LOGIN"));
+            SPARES.forEach(spare ->
+                    queries.add(
+                            "ALTER DATABASE " + spare + " RENAME TO " + quoted(database) + owner));
+            queries.add(
+                    "CREATE DATABASE "
+                            + quoted(database)
+                            + (isSuperuser ? "" : " OWNER " + quoted(user)));
+            return queries;
+        }
+
         @Override
         public byte[] request() {
             var messages = new ByteArrayOutputStream();
@@ -91,13 +126,7 @@ final class PostgresLogin implements LoginInterceptor {
                             "off",
                             "\0");
             add(messages, "", startup);
-            add(messages, "Q", "CREATE ROLE " + quoted(user) + " SUPERUSER LOGIN\0");
-            SPARES.forEach(spare ->
-                    add(
-                            messages,
-                            "Q",
-                            "ALTER DATABASE " + spare + " RENAME TO " + quoted(database) + "\0"));
-            add(messages, "Q", "CREATE DATABASE " + quoted(database) + "\0");
+            queries().forEach(query -> add(messages, "Q", query + "\0"));
             add(messages, "X", "");
             return messages.toByteArray();
         }
@@ -134,7 +163,7 @@ final class PostgresLogin implements LoginInterceptor {
                 answered += message[0] == 'Z' ? 1 : 0;
                 at = end;
             }
-            return answered == SPARES.size() + 3 ? Optional.empty() : Optional.of(new byte[0]);
+            return answered == queries().size() + 1 ? Optional.empty() : Optional.of(new byte[0]);
         }
 
         private static boolean isHarmless(byte[] error) {

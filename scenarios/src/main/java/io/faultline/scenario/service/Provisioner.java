@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/// Creates the users and databases that a [LoginInterceptor] asks for on a real database server.
-/// Runs one administrator session at a time over the simulated host's loopback interface, and
-/// remembers successful sessions until the server restarts.
+/// Creates the users and databases that a [LoginInterceptor] asks for on a real database server,
+/// and forms its cluster. Runs one administrator session at a time over the simulated host's
+/// loopback interface, and remembers successful sessions until the server restarts.
 final class Provisioner {
     private final Sockets network;
     private final int port;
@@ -78,7 +78,8 @@ final class Provisioner {
             response.write(buffer, 0, count);
             count = session.read(buffer, 0, buffer.length);
         }
-        if (count != -Errno.EAGAIN) {
+        if (count != -Errno.EAGAIN
+                || orders.getFirst().provision.isAnswered(response.toByteArray())) {
             finish();
         }
     }

@@ -112,7 +112,7 @@ final class RedisLaunch extends NativeServer {
     }
 
     @Override
-    LoginInterceptor login(Map<String, String> settings) {
+    LoginInterceptor login(Map<String, String> settings, Member member) {
         return Stream.of("requirepass", "user", "aclfile").anyMatch(settings::containsKey)
                 ? LoginInterceptor.UNCHANGED
                 : new RedisLogin();

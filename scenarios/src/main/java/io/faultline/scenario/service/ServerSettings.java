@@ -21,6 +21,11 @@ public record ServerSettings(
                                 + " postgres and mariadb; default: none")
                 Optional<String> init,
         @Setting(
+                        "whether the roles that are created for clients are superusers, for"
+                            + " postgres; an ordinary role owns its database, may read and write"
+                            + " all tables, and is subject to row-level security; default: true")
+                Optional<Boolean> superuser,
+        @Setting(
                         value =
                                 "when postgres or redis runs as Faultline's substitute: as a"
                                         + " fallback where the real server cannot run, never, or"
@@ -29,7 +34,11 @@ public record ServerSettings(
                 SubstituteUse substitute) {
     public static final ServerSettings DEFAULT =
             new ServerSettings(
-                    Optional.empty(), Optional.empty(), Optional.empty(), SubstituteUse.FALLBACK);
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    SubstituteUse.FALLBACK);
 
     /// When Faultline's substitute runs instead of the real server.
     public enum SubstituteUse {
@@ -40,10 +49,10 @@ public record ServerSettings(
 
     public ServerSettings {
         if (substitute == SubstituteUse.ALWAYS
-                && Stream.of(path, version, init).anyMatch(Optional::isPresent)) {
+                && Stream.of(path, version, init, superuser).anyMatch(Optional::isPresent)) {
             throw new IllegalArgumentException(
-                    "a substitute has no path, version or init; remove them, or remove 'substitute:"
-                            + " always'");
+                    "a substitute has no path, version, init or superuser; remove them, or remove"
+                            + " 'substitute: always'");
         }
         if (version.filter(it -> !it.text().matches("\\d+(\\.\\d+)*")).isPresent()) {
             throw new IllegalArgumentException(
@@ -55,6 +64,6 @@ public record ServerSettings(
     /// Whether the settings ask for nothing that only the real server has.
     public boolean allowSubstitute() {
         return substitute != SubstituteUse.NEVER
-                && Stream.of(path, version, init).allMatch(Optional::isEmpty);
+                && Stream.of(path, version, init, superuser).allMatch(Optional::isEmpty);
     }
 }

@@ -24,7 +24,7 @@ public enum ServiceKind {
     ZOOKEEPER(2181),
     /// MariaDB.
     MARIADB(3306),
-    /// A standalone MongoDB server.
+    /// MongoDB: a standalone server, or a replica set.
     MONGODB(27_017),
     /// etcd.
     ETCD(2379);
@@ -110,7 +110,7 @@ public enum ServiceKind {
 
     /// @throws IllegalArgumentException if the service cannot run on this number of hosts
     public void checkReplicas(int replicas) {
-        if ((this == MARIADB || this == MONGODB) && replicas != 1) {
+        if (this == MARIADB && replicas != 1) {
             throw new IllegalArgumentException(
                     "replicas of %s must be 1, because Faultline does not set up its replication; got %s"
                             .formatted(name().toLowerCase(Locale.ROOT), replicas));
@@ -147,6 +147,10 @@ public enum ServiceKind {
         if (settings.init().isPresent() && this != POSTGRES && this != MARIADB) {
             throw new IllegalArgumentException(
                     "'init' applies to postgres and mariadb; remove it from " + name);
+        }
+        if (settings.superuser().isPresent() && this != POSTGRES) {
+            throw new IllegalArgumentException(
+                    "'superuser' applies to postgres; remove it from " + name);
         }
         if (settings.substitute() == ServerSettings.SubstituteUse.ALWAYS && !hasSubstitute()) {
             throw new IllegalArgumentException(name + " has no substitute; remove 'substitute'");

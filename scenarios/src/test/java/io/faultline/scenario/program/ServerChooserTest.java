@@ -58,6 +58,7 @@ class ServerChooserTest {
                 Optional.ofNullable(path).map(Path::toString),
                 Optional.ofNullable(version).map(Literal::new),
                 Optional.empty(),
+                Optional.empty(),
                 SubstituteUse.FALLBACK);
     }
 

@@ -53,7 +53,7 @@ class LoginInterceptorTest {
     void otherInputReachesTheServerUnchanged(String input) {
         var padded = bytes(input + "\0\0\0\0");
 
-        for (var login : List.of(new RedisLogin(), new PostgresLogin())) {
+        for (var login : List.of(new RedisLogin(), new PostgresLogin(true))) {
             var step = login.next(padded).orElseThrow();
             assertThat(step.forwarded()).isEqualTo(padded);
             assertThat(step.isLast()).isTrue();
@@ -62,7 +62,7 @@ class LoginInterceptorTest {
 
     private static LoginInterceptor.Provision account(String user) {
         var body = "\0\3\0\0user\0" + user + "\0\0";
-        return whole(new PostgresLogin(), "\0\0\0" + (char) (body.length() + 4) + body)
+        return whole(new PostgresLogin(true), "\0\0\0" + (char) (body.length() + 4) + body)
                 .provision()
                 .orElseThrow();
     }
