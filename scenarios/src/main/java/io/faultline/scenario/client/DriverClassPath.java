@@ -79,7 +79,11 @@ public final class DriverClassPath {
             JsonPath.compile(path);
             return Optional.empty();
         } catch (InvalidPathException | IllegalArgumentException e) {
-            return Optional.of(e.getMessage());
+            // For a path that ends too early, the library passes on the text of an index error.
+            return Optional.of(
+                    e.getCause() instanceof IndexOutOfBoundsException
+                            ? "it ends too early"
+                            : e.getMessage());
         }
     }
 }

@@ -112,6 +112,7 @@ class ClientSettingsTest {
                     get: /orders              | query: select 1, body: x     | a query has no json, body or headers
                     list:                     | copy:                        | a client must have write and list
                     ids: "$[*].key"           | ids: "$[*"                   | shop.yaml:10:32: ids must be a JSONPath
+                    ids: "$[*].key"           | ids: "$.["                   | it ends too early
                     ids: "$[*].key"           | values: "$[*]"               | 'values' does not apply to list; use 'ids'
                     swarm: { faults: 6 }      | phases: { verify: 0s }       | verify must be at least 1s
                     """)
