@@ -218,6 +218,20 @@ final class CallSupport {
                 SystemCall.FANOTIFY_MARK,
                 SystemCall.LANDLOCK_ADD_RULE,
                 SystemCall.LANDLOCK_RESTRICT_SELF);
+        list(
+                partial(
+                        "the resolved path must be shorter than `PATH_MAX`; `..` is resolved"
+                                + " without looking at the directory before it"),
+                SystemCall.OPEN,
+                SystemCall.OPENAT);
+        list(
+                partial("the user owns `/`, and may create files anywhere in the host"),
+                SystemCall.MKDIR,
+                SystemCall.MKDIRAT);
+        list(
+                partial("threads switch only at system calls, and in loops that wait"),
+                SystemCall.CLONE);
+        list(partial("not with a descriptor of `/proc/PID`"), SystemCall.PIDFD_SEND_SIGNAL);
         list(NEWER, SystemCall.UNKNOWN);
     }
 

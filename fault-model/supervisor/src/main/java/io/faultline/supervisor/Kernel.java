@@ -55,7 +55,13 @@ final class Kernel {
         mounts = new MountTable(real, hostFiles, command.installations());
         files =
                 new GuestFileSystem(
-                        real, hostFiles, mounts, host.disk(), clock::realtime, scheduler::recheck);
+                        real,
+                        hostFiles,
+                        mounts,
+                        host.disk(),
+                        clock::realtime,
+                        scheduler::recheck,
+                        directory -> systemFiles().namesIn(directory));
         systemFiles = new SystemFiles(this, defaults);
         mappings = new DiskMappings(host.disk());
         calls = new CallTable(this);

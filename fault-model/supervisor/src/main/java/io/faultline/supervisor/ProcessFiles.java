@@ -15,6 +15,8 @@ import io.faultline.supervisor.ptrace.GuestLauncher;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -28,7 +30,8 @@ record ProcessFiles(Kernel kernel) {
     private enum Name {
         CGROUP(SUPPORTED),
         CMDLINE(SUPPORTED),
-        COMM(partial("the name of the executable")),
+        COMM(partial("the name of the executable; writes have no effect")),
+        COREDUMP_FILTER(partial("writes have no effect")),
         CWD(SUPPORTED),
         ENVIRON(SUPPORTED),
         EXE(SUPPORTED),
@@ -44,7 +47,7 @@ record ProcessFiles(Kernel kernel) {
         SMAPS(partial("empty")),
         STAT(partial("no usage is counted")),
         STATM(partial("no usage is counted")),
-        STATUS(partial("the name, state, ids and number of threads")),
+        STATUS(partial("the name, state, ids, number of threads and signal sets")),
         TASK(partial("a thread has the files of its process"));
 
         private final Support support;
@@ -85,6 +88,8 @@ record ProcessFiles(Kernel kernel) {
     /// The fields of `stat` after the start time.
     private static final int LATER_FIELDS = 30;
 
+    private static final List<String> SIGNAL_SETS =
+            List.of("SigPnd", "ShdPnd", "SigBlk", "SigIgn", "SigCgt");
     private static final int COMM_LENGTH = 15;
 
     /// A name in the directory of a process.
@@ -147,7 +152,9 @@ record ProcessFiles(Kernel kernel) {
     }
 
     static boolean isWritable(Entry entry) {
-        return entry.rest.equals(Name.OOM_SCORE_ADJ.text()) || entry.rest.equals(Name.COMM.text());
+        return Name.of(entry.rest)
+                .filter(Set.of(Name.OOM_SCORE_ADJ, Name.COREDUMP_FILTER, Name.COMM)::contains)
+                .isPresent();
     }
 
     private static Optional<Integer> number(String text) {
@@ -212,6 +219,7 @@ record ProcessFiles(Kernel kernel) {
                             case MAPS -> new GeneratedFile(maps(process));
                             case MOUNTINFO -> new GeneratedFile(SystemTexts.MOUNT_INFO);
                             case MOUNTS -> new GeneratedFile(SystemTexts.MOUNTS);
+                            case COREDUMP_FILTER -> new GeneratedFile("00000033\n");
                             case OOM_SCORE_ADJ -> new GeneratedFile("0\n");
                             case SMAPS -> new GeneratedFile("");
                             case STAT -> new GeneratedFile(stat(process));
@@ -250,15 +258,20 @@ record ProcessFiles(Kernel kernel) {
                         " 0".repeat(LATER_FIELDS));
     }
 
-    private static String status(GuestProcess process) {
+    private String status(GuestProcess process) {
         return "Name:\t%s\nState:\t%s\nTgid:\t%3$s\nPid:\t%3$s\nPPid:\t%4$s\nUid:%5$s\nGid:%5$s\nThreads:\t%6$s\n"
-                .formatted(
-                        command(process),
-                        state(process),
-                        process.id,
-                        process.parentId(),
-                        ("\t" + GuestLauncher.USER).repeat(4),
-                        process.threads.size());
+                        .formatted(
+                                command(process),
+                                state(process),
+                                process.id,
+                                process.parentId(),
+                                ("\t" + GuestLauncher.USER).repeat(4),
+                                process.threads.size())
+                + real(process, "status")
+                        .lines()
+                        .filter(line -> SIGNAL_SETS.stream().anyMatch(line::startsWith))
+                        .map(line -> line + "\n")
+                        .collect(Collectors.joining());
     }
 
     private static String limits(GuestProcess process) {

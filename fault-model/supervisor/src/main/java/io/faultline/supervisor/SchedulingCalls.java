@@ -29,14 +29,19 @@ record SchedulingCalls(Kernel kernel) {
         static final Settings DEFAULT = new Settings(0, 0, ALL_PROCESSORS);
     }
 
-    /// @param id of a process or of one of its threads; 0 for the caller
+    /// @param id of a process or of one of its threads; 0 for the caller, which also stands for
+    ///   `init`
     private GuestProcess target(InterceptedCall call, int id) {
         ErrnoException.failIf(id < 0, Errno.EINVAL);
-        return id == 0 ? call.process : kernel.processes().thread(id).process;
+        return id == 0 || id == ProcessTable.INIT
+                ? call.process
+                : kernel.processes().thread(id).process;
     }
 
     /// As `prlimit(2)`.
     long limit(InterceptedCall call, int id, int number, long wanted, long previous) {
+        ErrnoException.failIf(id < 0, Errno.ESRCH);
+        ErrnoException.failIf(id == ProcessTable.INIT, Errno.EPERM);
         var process = target(call, id);
         var resource = kernel.lookUp(Resource.TABLE, number);
         var old = process.limits.get(resource);

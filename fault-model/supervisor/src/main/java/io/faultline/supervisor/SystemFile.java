@@ -18,9 +18,14 @@ enum SystemFile {
             "/etc/passwd",
             SUPPORTED,
             _ ->
-                    "root:x:0:0::/root:/bin/sh\nservice:x:%1$s:%1$s::/:/bin/sh\n"
-                            .formatted(GuestLauncher.USER)),
-    GROUP("/etc/group", SUPPORTED, _ -> "root:x:0:\nservice:x:" + GuestLauncher.USER + ":\n"),
+                    "root:x:0:0::/root:/bin/sh\nservice:x:%1$s:%1$s::/:/bin/sh\n%2$s\n"
+                            .formatted(
+                                    GuestLauncher.USER,
+                                    "nobody:x:65534:65534::/nonexistent:/usr/sbin/nologin")),
+    GROUP(
+            "/etc/group",
+            SUPPORTED,
+            _ -> "root:x:0:\nservice:x:" + GuestLauncher.USER + ":\nnogroup:x:65534:\n"),
     NSSWITCH(
             "/etc/nsswitch.conf",
             SUPPORTED,
@@ -99,6 +104,7 @@ enum SystemFile {
     MAX_USER_WATCHES("/proc/sys/fs/inotify/max_user_watches", "65536"),
     OVERCOMMIT_MEMORY("/proc/sys/vm/overcommit_memory", 1),
     MAX_MAP_COUNT("/proc/sys/vm/max_map_count", "262144"),
+    MMAP_MIN_ADDR("/proc/sys/vm/mmap_min_addr", "65536"),
     SWAPPINESS("/proc/sys/vm/swappiness", 60),
     ZONE_RECLAIM_MODE("/proc/sys/vm/zone_reclaim_mode", 0),
     SOMAXCONN("/proc/sys/net/core/somaxconn", 4096),

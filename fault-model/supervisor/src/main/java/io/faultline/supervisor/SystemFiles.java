@@ -12,6 +12,7 @@ import io.faultline.supervisor.file.GeneratedFile;
 import io.faultline.supervisor.file.MountTable.Location;
 import io.faultline.supervisor.file.OpenFileDescription;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -34,6 +35,9 @@ final class SystemFiles {
                     "/dev/stderr",
                     DESCRIPTORS + 2);
 
+    private static final List<String> DEVICES =
+            List.of("/dev/full", "/dev/null", "/dev/random", "/dev/urandom", "/dev/zero");
+
     private static final Feature OTHER_SYS =
             Feature.of(
                     "/sys/FILE",
@@ -43,11 +47,14 @@ final class SystemFiles {
     private static final Feature OTHER_PROC =
             Feature.of("/proc/FILE", Support.optional(Errno.ENOENT).because("any other file"));
 
-    /// The names that Linux itself has only with some hardware or modules, which programs probe.
+    /// The names that programs probe, and that an ordinary Linux may lack too.
     private static final List<String> ABSENT =
             List.of(
                     "/proc/device-tree",
                     "/proc/xen",
+                    "/proc/pressure",
+                    "/proc/PID/attr",
+                    "/proc/PID/ctty",
                     "/proc/vz",
                     "/proc/bc",
                     "/proc/sysinfo",
@@ -79,6 +86,16 @@ final class SystemFiles {
                         ProcessFiles.features(),
                         Stream.of(OTHER_PROC, OTHER_SYS))
                 .<Feature>flatMap(it -> it)
+                .toList();
+    }
+
+    /// The devices and generated files in a directory of the host's disk.
+    List<String> namesIn(String directory) {
+        return Stream.of(DEVICES, FILES.keySet(), defaults.keySet())
+                .flatMap(Collection::stream)
+                .filter(it ->
+                        it.startsWith(directory + "/") && it.lastIndexOf('/') == directory.length())
+                .map(it -> it.substring(directory.length() + 1))
                 .toList();
     }
 
@@ -187,6 +204,11 @@ final class SystemFiles {
             throw kernel.refuse(Facility.PSEUDO_TERMINALS);
         }
         ErrnoException.failIf(name.equals("/dev/tty"), Errno.ENXIO);
+        var parent = name.substring(0, name.lastIndexOf('/'));
+        ErrnoException.failIf(
+                (FILES.containsKey(parent) || DEVICES.contains(parent))
+                        && !kernel.files().exists(location),
+                Errno.ENOTDIR);
         if (!isVirtual(name) || kernel.files().exists(location)) {
             return;
         }
@@ -196,7 +218,7 @@ final class SystemFiles {
         }
         var general =
                 ProcessFiles.generalName(name)
-                        .filter(_ -> ABSENT.stream().noneMatch(name::startsWith));
+                        .filter(it -> ABSENT.stream().noneMatch(it::startsWith));
         throw general.map(it -> kernel.refuse(Feature.of(it, OTHER_PROC.support())))
                 .orElseGet(() -> new ErrnoException(Errno.ENOENT));
     }

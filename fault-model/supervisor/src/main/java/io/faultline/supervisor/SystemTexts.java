@@ -1,41 +1,36 @@
 package io.faultline.supervisor;
 
-import java.util.UUID;
-
+import io.faultline.linux.Address;
 import io.faultline.linux.TcpInfo;
-
-import java.util.stream.Stream;
-
-import java.util.Locale;
-
-import java.util.stream.IntStream;
-
 import io.faultline.supervisor.file.InetSocket;
-
+import io.faultline.supervisor.ptrace.GuestLauncher;
 import io.faultline.supervisor.ptrace.GuestText;
 
-import io.faultline.supervisor.ptrace.GuestLauncher;
-
+import java.util.Locale;
+import java.util.UUID;
 import java.util.stream.Collectors;
-
-import io.faultline.linux.Address;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// The longer texts of the [SystemFile]s, in the formats of `proc(5)` and `services(5)`.
 final class SystemTexts {
-static final String MOUNTS = """
+    static final String MOUNTS =
+"""
 /dev/vda1 / xfs rw 0 0
 proc /proc proc rw 0 0
 shm /dev/shm tmpfs rw 0 0
 """;
 
-static final String MOUNT_INFO = """
+    static final String MOUNT_INFO =
+"""
 1 1 0:1 / / rw - xfs /dev/vda1 rw
 2 1 0:4 / /proc rw - proc proc rw
 3 1 0:2 / /dev/shm rw - tmpfs shm rw
 """;
 
-/// From the IANA's registry of service names and port numbers.
-static final String SERVICES = """
+    /// From the IANA's registry of service names and port numbers.
+    static final String SERVICES =
+"""
 echo 7/tcp
 echo 7/udp
 daytime 13/tcp
@@ -64,59 +59,128 @@ redis 6379/tcp
 http-alt 8080/tcp
 """;
 
-/// The default route, and that to 10.0.0.0/8.
-static final String ROUTES = """
+    /// The default route, and that to 10.0.0.0/8.
+    static final String ROUTES =
+"""
 Iface\tDestination\tGateway\tFlags\tRefCnt\tUse\tMetric\tMask\tMTU\tWindow\tIRTT
 eth0\t00000000\t00000000\t0001\t0\t0\t0\t00000000\t0\t0\t0
 eth0\t0000000A\t00000000\t0001\t0\t0\t0\t000000FF\t0\t0\t0
 """;
 
-static final String DEVICES = """
+    static final String DEVICES =
+"""
 Inter-|   Receive                                                |  Transmit
  face |bytes    packets errs drop fifo frame compressed multicast|bytes    packets errs drop fifo colls carrier compressed
     lo: 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0
   eth0: 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0
 """;
 
-private SystemTexts() {}
+    private static final String PROCESSOR =
+            "processor\t: %1$s\n"
+                    + "model name\t: Simulated processor\n"
+                    + "cpu MHz\t\t: 1000.000\n"
+                    + "physical id\t: 0\n"
+                    + "core id\t\t: %1$s\n\n";
 
-static String processors() {
-return IntStream.range(0, MachineCalls.PROCESSORS).mapToObj("processor\t: %1$s\nmodel name\t: Simulated processor\ncpu MHz\t\t: 1000.000\nphysical id\t: 0\ncore id\t\t: %1$s\n\n"::formatted).collect(Collectors.joining());
-}
+    private SystemTexts() {}
 
-static String memory() {
-long kilobytes = MachineCalls.MEMORY >> 10;
-return "MemTotal: %1$s kB\nMemFree: %2$s kB\nMemAvailable: %2$s kB\n".formatted(kilobytes, kilobytes / 2)
-+ Stream.of("Buffers", "Cached", "Active", "Inactive", "SwapTotal", "SwapFree", "Shmem").map(it -> it + ": 0 kB\n").collect(Collectors.joining());
-}
+    static String processors() {
+        return IntStream.range(0, MachineCalls.PROCESSORS)
+                .mapToObj(PROCESSOR::formatted)
+                .collect(Collectors.joining());
+    }
 
-static String statistics(Kernel kernel) {
-var idle = " 0".repeat(10) + "\n";
-return "cpu " + idle + IntStream.range(0, MachineCalls.PROCESSORS).mapToObj(it -> "cpu" + it + idle).collect(Collectors.joining())
-+ "btime " + Math.floorDiv(kernel.clock().realtime() - kernel.clock().monotonic(), GuestClock.SECOND) + "\n";
-}
+    static String memory() {
+        long kilobytes = MachineCalls.MEMORY >> 10;
+        return "MemTotal: %1$s kB\nMemFree: %2$s kB\nMemAvailable: %2$s kB\n"
+                        .formatted(kilobytes, kilobytes / 2)
+                + Stream.of(
+                                "Buffers",
+                                "Cached",
+                                "Active",
+                                "Inactive",
+                                "SwapTotal",
+                                "SwapFree",
+                                "Shmem")
+                        .map(it -> it + ": 0 kB\n")
+                        .collect(Collectors.joining());
+    }
 
-static String machineId(Kernel kernel) { return UUID.nameUUIDFromBytes(GuestText.encode(kernel.host().name())).toString().replace("-", "") + "\n"; }
+    static String statistics(Kernel kernel) {
+        var idle = " 0".repeat(10) + "\n";
+        return "cpu "
+                + idle
+                + IntStream.range(0, MachineCalls.PROCESSORS)
+                        .mapToObj(it -> "cpu" + it + idle)
+                        .collect(Collectors.joining())
+                + "btime "
+                + Math.floorDiv(
+                        kernel.clock().realtime() - kernel.clock().monotonic(), GuestClock.SECOND)
+                + "\n";
+    }
 
-static String randomUuid(Kernel kernel) { return UUID.nameUUIDFromBytes(kernel.randomBytes(2 * Long.BYTES)) + "\n"; }
+    static String machineId(Kernel kernel) {
+        return UUID.nameUUIDFromBytes(GuestText.encode(kernel.host().name()))
+                        .toString()
+                        .replace("-", "")
+                + "\n";
+    }
 
-/// The table of the bound TCP or UDP sockets of one address family.
-static String sockets(Kernel kernel, boolean isStream, boolean isIpv6) {
-var sockets = kernel.processes().all().stream().flatMap(process -> IntStream.of(process.descriptors.numbers()).mapToObj(process.descriptors::get))
-.filter(InetSocket.class::isInstance).map(InetSocket.class::cast).distinct()
-.filter(it -> it.isStream() == isStream && it.isIpv6() == isIpv6 && it.local().port() != 0).toList();
-var text = new StringBuilder("  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode\n");
-for (int slot = 0; slot < sockets.size(); slot++) {
-var socket = sockets.get(slot);
-var state = socket.isListening() ? TcpInfo.State.LISTEN : isStream ? socket.tcp().info().state() : socket.peer().isPresent() ? TcpInfo.State.ESTABLISHED : TcpInfo.State.CLOSE;
-text.append(String.format(Locale.ROOT, "%4d: %s %s %02X %08X:%08X 00:00000000 00000000 %5d        0 %d 1 0000000000000000 100 0 0 10 0\n",
-slot, hexadecimal(socket.local(), isIpv6), hexadecimal(socket.peer().orElse(new Address(Address.ANY, 0)), isIpv6), state.number(), socket.outgoing(), socket.available(), GuestLauncher.USER, socket.inode()));
-}
-return text.toString();
-}
+    static String randomUuid(Kernel kernel) {
+        return UUID.nameUUIDFromBytes(kernel.randomBytes(2 * Long.BYTES)) + "\n";
+    }
 
-private static String hexadecimal(Address address, boolean isIpv6) {
-var prefix = isIpv6 ? "0".repeat(16) + (address.host() == Address.ANY ? "00000000" : "FFFF0000") : "";
-return prefix + "%08X:%04X".formatted(Integer.reverseBytes(address.host()), address.port());
-}
+    /// The table of the bound TCP or UDP sockets of one address family.
+    static String sockets(Kernel kernel, boolean isStream, boolean isIpv6) {
+        var sockets =
+                kernel.processes().all().stream()
+                        .flatMap(process ->
+                                IntStream.of(process.descriptors.numbers())
+                                        .mapToObj(process.descriptors::get))
+                        .filter(InetSocket.class::isInstance)
+                        .map(InetSocket.class::cast)
+                        .distinct()
+                        .filter(it ->
+                                it.isStream() == isStream
+                                        && it.isIpv6() == isIpv6
+                                        && it.local().port() != 0)
+                        .toList();
+        var text =
+                new StringBuilder(
+                        "  sl  local_address rem_address   st tx_queue rx_queue tr tm->when"
+                                + " retrnsmt   uid  timeout inode\n");
+        for (int slot = 0; slot < sockets.size(); slot++) {
+            var socket = sockets.get(slot);
+            var state =
+                    socket.isListening()
+                            ? TcpInfo.State.LISTEN
+                            : isStream
+                                    ? socket.tcp().info().state()
+                                    : socket.peer().isPresent()
+                                            ? TcpInfo.State.ESTABLISHED
+                                            : TcpInfo.State.CLOSE;
+            text.append(
+                    String.format(
+                            Locale.ROOT,
+                            "%4d: %s %s %02X %08X:%08X 00:00000000 00000000 %5d        0 %d 1"
+                                    + " 0000000000000000 100 0 0 10 0\n",
+                            slot,
+                            hexadecimal(socket.local(), isIpv6),
+                            hexadecimal(socket.peer().orElse(new Address(Address.ANY, 0)), isIpv6),
+                            state.number(),
+                            socket.outgoing(),
+                            socket.available(),
+                            GuestLauncher.USER,
+                            socket.inode()));
+        }
+        return text.toString();
+    }
+
+    private static String hexadecimal(Address address, boolean isIpv6) {
+        var prefix =
+                isIpv6
+                        ? "0".repeat(16) + (address.host() == Address.ANY ? "00000000" : "FFFF0000")
+                        : "";
+        return prefix + "%08X:%04X".formatted(Integer.reverseBytes(address.host()), address.port());
+    }
 }

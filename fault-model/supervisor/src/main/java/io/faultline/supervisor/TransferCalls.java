@@ -64,6 +64,9 @@ record TransferCalls(Kernel kernel) {
         if (source instanceof OpenFile file) {
             requireAligned(file, buffers, file.position());
         }
+        if (endsEarly(call, source) && source.available() == 0) {
+            return call.progress;
+        }
         boolean isStream =
                 !(source instanceof GuestSocket socket) || socket.socketType() == SocketType.STREAM;
         boolean wantsAll = isStream && Flag.MSG_WAITALL.isIn(flags) && !Flag.MSG_PEEK.isIn(flags);
@@ -82,6 +85,13 @@ record TransferCalls(Kernel kernel) {
         } catch (ErrnoException e) {
             return failOrBlock(call, source, OpenFileDescription.IN, flags, e.errno());
         }
+    }
+
+    /// A socket that fails during a transfer keeps its error for the next call.
+    private static boolean endsEarly(InterceptedCall call, OpenFileDescription description) {
+        return call.progress > 0
+                && description instanceof GuestSocket
+                && OpenFlags.has(description.ready(), OpenFileDescription.ERROR);
     }
 
     private byte[] take(InterceptedCall call, OpenFileDescription source, int limit, int flags) {
@@ -176,6 +186,9 @@ record TransferCalls(Kernel kernel) {
         ErrnoException.failIf(!sink.isWritable(), Errno.EBADF);
         if (sink instanceof OpenFile file) {
             return writeFile(call, file, buffers, CURRENT, 0);
+        }
+        if (endsEarly(call, sink)) {
+            return call.progress;
         }
         try {
             do {

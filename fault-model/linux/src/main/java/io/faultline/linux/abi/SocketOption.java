@@ -75,7 +75,7 @@ public enum SocketOption implements Feature.Numbered {
     IP_RECVTTL(Level.IP, 12, Value.FLAG, optional(ENOPROTOOPT)),
     IP_RECVTOS(Level.IP, 13, Value.FLAG, optional(ENOPROTOOPT)),
     IP_MTU(Level.IP, 14, Value.READ_ONLY),
-    IP_FREEBIND(Level.IP, 15, Value.FLAG, optional(ENOPROTOOPT)),
+    IP_FREEBIND(Level.IP, 15, Value.FLAG, partial("`bind` still needs an address of the host")),
     IP_TRANSPARENT(Level.IP, 19, Value.FLAG, denied(EPERM, "needs a capability")),
     IP_BIND_ADDRESS_NO_PORT(Level.IP, 24, Value.FLAG, partial("stored without effect")),
     IP_MULTICAST_IF(Level.IP, 32, Value.INTEGER, partial("stored without effect")),

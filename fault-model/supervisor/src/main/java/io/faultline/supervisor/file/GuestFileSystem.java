@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /// The path-based file operations (open, stat, mkdir, rename, remove) of a simulated host's native
@@ -48,6 +49,7 @@ public final class GuestFileSystem {
     private final FileEvents events = new FileEvents(this::entry);
     private final LongSupplier clock;
     private final Runnable listener;
+    private final Function<String, List<String>> generated;
 
     /// The buffers of the FIFOs; looked up, never iterated.
     private final Map<FileNode, Pipe> fifos = new HashMap<>();
@@ -57,13 +59,16 @@ public final class GuestFileSystem {
 
     /// @param clock the time for timestamps, in nanoseconds since 1970
     /// @param listener notified when a lock is released, or an `inotify` event is queued
+    /// @param generated the names in a directory that exist only in the supervisor
     public GuestFileSystem(
             RealSystem real,
             HostFiles files,
             MountTable mounts,
             Disk disk,
             LongSupplier clock,
-            Runnable listener) {
+            Runnable listener,
+            Function<String, List<String>> generated) {
+        this.generated = generated;
         this.real = real;
         this.files = files;
         this.mounts = mounts;
@@ -539,6 +544,11 @@ public final class GuestFileSystem {
                     name, node.number(), node.special().map(FileType::code).orElse(entry.type()));
         });
         var prefix = directory.name().equals("/") ? "" : directory.name();
+        generated
+                .apply(prefix)
+                .forEach(name ->
+                        found.putIfAbsent(
+                                name, new DirectoryEntry(name, 1, FileType.ANONYMOUS.code())));
         files.below(prefix)
                 .forEach((name, node) -> {
                     var rest = name.substring(prefix.length() + 1);
