@@ -86,12 +86,22 @@ defects:
     control: { synchronous: "true" }
     check: at-least-once
     report: https://patroni.readthedocs.io/en/latest/replication_modes.html
-  # No setting makes this failover safe. The control waits longer than any fault lasts.
+  # No setting makes these two failovers safe. The controls wait longer than any fault lasts.
   - name: redis-failover
     scenario: ../../docs/examples/applications/clusters/sentinel-swarm.yaml
     control: { downAfter: "600000" }
     check: at-least-once
     report: https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/#consistency-under-partitions
+  - name: redis-cluster-failover
+    scenario: ../../docs/examples/applications/clusters/redis-cluster.yaml
+    control: { nodeTimeout: "600000" }
+    check: at-least-once
+    report: https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/#write-safety
+  - name: mongodb-rollback
+    scenario: ../../docs/examples/applications/clusters/mongodb.yaml
+    control: { w: majority }
+    check: at-least-once
+    report: https://www.mongodb.com/docs/manual/core/replica-set-rollbacks/
   - name: jedis-909
     scenario: ../../docs/examples/applications/client-libraries/jedis.yaml
     control: { release: 3.1.0 }

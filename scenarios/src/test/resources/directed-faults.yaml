@@ -147,3 +147,15 @@ plans:
     faults: |
       - { after: { printed: { line: /begins/ }, by: app1 }, for: 20s, graceful-stop: { nodes: [app1] } }
       - { after: { printed: { line: /begins/ }, by: app2 }, within: 30s..60s, for: 20s, graceful-stop: { nodes: [app2] } }
+
+  # The primary is cut off with the application and the client, and acknowledges writes until it steps down.
+  mongodb-rollback:
+    seed: 1
+    faults: |
+      - { during: 1s..5s, network-split: { groups: [[mongo1, app1, app2, client], [mongo2, mongo3]] } }
+
+  # The same for a master of Redis Cluster, until its node timeout.
+  redis-cluster-failover:
+    seed: 1
+    faults: |
+      - { during: 2s..12s, network-split: { groups: [[redis1, app1, app2, client], [redis2, redis3, redis4, redis5, redis6]] } }
