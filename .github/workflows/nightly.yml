@@ -37,6 +37,9 @@ jobs:
           java-version: 25
           check-latest: true
           cache: maven
+      - name: Allow the user namespaces in which the reference runs
+        if: matrix.part == 'conformance'
+        run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/validate "$PART" --keep-going
         env:
           PART: ${{ matrix.part }}

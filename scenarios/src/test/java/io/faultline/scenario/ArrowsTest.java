@@ -101,6 +101,8 @@ class ArrowsTest {
 
     @ParameterizedTest
     @CsvSource({
+        "linux, supervisor",
+        "supervisor, jdk",
         "kernel, model",
         "kernel, report",
         "kernel, scenario",
@@ -135,14 +137,16 @@ class ArrowsTest {
                                         resideOutsideOfPackages(
                                                 ROOT + guest + "..",
                                                 ROOT + available + "..",
-                                                ROOT + "jdk")))
+                                                ROOT + "jdk",
+                                                ROOT + "linux")))
                 .check(CLASSES);
     }
 
     /// The package is added to `java.base`, where the rest of its module is not visible.
     @Test
     void theSystemCallBoundaryUsesOnlyTheJdk() {
-        assertThat(ARROWS).doesNotContainKey("jdk");
+        assertThat(ARROWS).doesNotContainKey("linux");
+        assertThat(ARROWS.get("jdk")).containsOnly("linux");
     }
 
     @Test

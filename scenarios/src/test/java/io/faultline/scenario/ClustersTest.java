@@ -84,4 +84,43 @@ class ClustersTest {
         assertThat(hostsThatPrint(run, " became leader at term ", "etcd1", "etcd2", "etcd3"))
                 .isGreaterThan(1);
     }
+
+    @Test
+    void aStandbyFollowsAPromotedOneAfterAlterSystem() {
+        var run =
+                example("postgres", "postgres.yaml")
+                        .with("programs.db.replicas", "3")
+                        .with("params.standbys", "''")
+                        .with("faults", "[{ at: 2s, for: 1m, crash: { nodes: [db1] } }]")
+                        .with(
+                                "programs.operator",
+"""
+{ starts: 3s, command: [psql, -Upostgres, -hdb2, -c, "select pg_promote()", -c, '\\c - - db3', -c, "alter system set primary_conninfo = 'user=postgres host=db2'", -c, "select pg_reload_conf()"] }
+""")
+                        .run();
+
+        assertThat(ServerScenarios.printed(run, "db3"))
+                .anyMatch(
+                        it -> it.contains("started streaming WAL") && it.endsWith("on timeline 2"));
+    }
+
+    @Test
+    void aReplicaSetElectsAnotherPrimaryAndKeepsTheWritesOfAMajority() {
+        var run =
+                example("mongodb", "mongodb.yaml")
+                        .with("params.w", "majority")
+                        .with("swarm", "{ faults: 1, kinds: [clock-skew] }")
+                        .fault("{ at: 1s, for: 4s, isolation: { nodes: { role: primary } } }")
+                        .run();
+
+        run.mustHold();
+        assertThat(
+                        hostsThatPrint(
+                                run,
+                                "Transition to primary complete",
+                                "mongo1",
+                                "mongo2",
+                                "mongo3"))
+                .isGreaterThan(1);
+    }
 }

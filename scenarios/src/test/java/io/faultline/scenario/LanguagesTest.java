@@ -58,14 +58,6 @@ class LanguagesTest {
     }
 
     @Test
-    void socketsProcessesAndFileTimesBehaveAsOnLinux() throws IOException {
-        assertThat(
-                        ServerScenarios.printed(
-                                run("app: { command: [python3, linux.py], SCRIPTS }"), "app"))
-                .isEqualTo(execute(SCRIPTS, "python3", "linux.py"));
-    }
-
-    @Test
     void aWildcardListenerForIpv6ServesUdpAndTlsToIpv4ClientsByName() {
         var run =
                 run(

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.faultline.model.fault.DiskCorruption;
 import io.faultline.model.fault.Wipe;
 import io.faultline.report.verdict.Answer;
+import io.faultline.scenario.service.ServiceKind;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
@@ -202,5 +204,33 @@ class NativeServersTest {
                 }
             }
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 2", "false, 1"})
+    void rowLevelSecurityAppliesOnlyToAnOrdinaryRole(
+            boolean isSuperuser, int visible, @TempDir Path directory) throws IOException {
+        ServerScenarios.assumeServer(ServiceKind.POSTGRES);
+        var schema =
+                Files.writeString(
+                        directory.resolve("schema.sql"),
+"""
+CREATE TABLE notes (author text);
+INSERT INTO notes VALUES ('other');
+ALTER TABLE notes ENABLE ROW LEVEL SECURITY;
+CREATE POLICY own ON notes USING (author = current_user);
+""");
+        var scenario =
+                InlineRuns.scenario(
+"""
+programs:
+  db: { service: postgres, server: { init: %s, superuser: %s } }
+  app: { command: [psql, -qAt, -hdb, -Ushop, -c, "CREATE TABLE own (id int); INSERT INTO notes VALUES ('shop'); SELECT count(*) FROM notes"] }
+phases: { chaos: 2s }
+""",
+                        schema, isSuperuser);
+
+        assertThat(ServerScenarios.printed(Run.of(scenario, "", ""), "app"))
+                .containsExactly("" + visible);
     }
 }

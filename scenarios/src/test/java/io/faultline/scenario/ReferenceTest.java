@@ -71,6 +71,8 @@ class ReferenceTest {
                         + "| [scale](scale.md) | measured simulation speed by cluster size |\n"
                         + "| [substitutes](substitutes.md) | answers of PostgreSQL and Redis beside"
                         + " those of their substitutes |\n"
+                        + "| [linux](linux.md) | system calls, options and files of native"
+                        + " programs, and how far each is simulated |\n"
                         + "| [launch](launch.md) | JVM options, Java agents and subprocesses of"
                         + " programs |\n"
                         + "| [samples](samples.md) | encoding of samples in `runs.ndjson` |\n"
@@ -83,7 +85,7 @@ class ReferenceTest {
                     .filteredOn(name -> !WRITTEN.contains(name))
                     .containsExactlyInAnyOrderElementsOf(
                             Stream.concat(
-                                            Stream.of(INDEX, SCALE, SUBSTITUTES),
+                                            Stream.of(INDEX, SCALE, SUBSTITUTES, "linux.md"),
                                             pages().stream().map(page -> page.name() + ".md"))
                                     .toList());
         }

@@ -113,7 +113,7 @@ class ContainmentTest {
 
     @Test
     void anUnknownSystemCallFailsAndIsReportedOnce() {
-        var run = ShellRun.of(place, "mkfifo a; mkfifo b");
+        var run = ShellRun.of(place, "ipcmk -S 1; ipcmk -S 1");
 
         assertThat(printed(run))
                 .hasSize(2)
@@ -121,7 +121,7 @@ class ContainmentTest {
         assertThat(run.trace().all(UnsupportedFeature.class))
                 .singleElement()
                 .asString()
-                .contains("the system call mknod");
+                .contains("needs semget");
     }
 
     @Test

@@ -114,3 +114,4 @@ def posix_timer():
 
 for check in unix_stream, unix_datagrams, descriptors, send_file, times, scripts, exec_in_a_thread, processes, posix_timer:
     print(check.__name__, check())
+print("done")

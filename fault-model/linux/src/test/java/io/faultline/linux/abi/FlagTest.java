@@ -1,0 +1,34 @@
+package io.faultline.linux.abi;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.faultline.linux.ErrnoException;
+
+import org.junit.jupiter.api.Test;
+
+/// No flag passes unexamined.
+class FlagTest {
+    @Test
+    void flagsThatWorkPass() {
+        assertThat(Flag.Group.RENAME.failing(Flag.RENAME_EXCHANGE.bit())).isEmpty();
+    }
+
+    @Test
+    void aFlagThatIsNotSimulatedIsNamed() {
+        assertThat(
+                        Flag.Group.RENAME.failing(
+                                Flag.RENAME_NOREPLACE.bit() | Flag.RENAME_WHITEOUT.bit()))
+                .contains(Flag.RENAME_WHITEOUT);
+    }
+
+    @Test
+    void anUndefinedBitFailsOnlyWhereLinuxRejectsIt() {
+        int undefined = 1 << 28;
+
+        assertThatThrownBy(() -> Flag.Group.RENAME.failing(undefined))
+                .isInstanceOf(ErrnoException.class)
+                .hasMessage("Invalid argument");
+        assertThat(Flag.Group.OPEN.failing(undefined)).isEmpty();
+    }
+}

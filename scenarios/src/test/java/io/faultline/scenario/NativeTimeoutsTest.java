@@ -1,0 +1,65 @@
+package io.faultline.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+import java.nio.file.Path;
+import java.util.List;
+
+/// The timeouts with which native programs survive faults expire when they would on Linux.
+class NativeTimeoutsTest {
+    private static final Path DIRECTORY =
+            Path.of("src/test/resources/linux/faults").toAbsolutePath();
+
+    @BeforeAll
+    static void requirePython() {
+        ServerScenarios.assumeSupervisor();
+        InstalledPrograms.assume("python3");
+    }
+
+    private static List<String> printed(String scenario) {
+        return ServerScenarios.printed(
+                Run.of(InlineRuns.scenario(scenario, DIRECTORY), "", ""), "app");
+    }
+
+    /// The times follow from `tcp(7)`.
+    @Test
+    void aSilentPeerEndsAConnectionOnlyAsItsOptionsSay() {
+        assertThat(
+                        printed(
+"""
+programs:
+  peer: { command: [python3, timeouts.py, serve], directory: %1$s }
+  app: { command: [python3, timeouts.py, probe], directory: %1$s }
+topology: { network: { latency: 1ms } }
+phases: { chaos: 30s }
+faults: [{ at: 5s, for: 20s, isolation: { nodes: [peer] } }]
+"""))
+                .containsExactly(
+                        "no option: blocked",
+                        "user timeout: ETIMEDOUT after 3 s",
+                        "user timeout in connect: ETIMEDOUT after 4 s",
+                        "one SYN retry: ETIMEDOUT after 3 s",
+                        "keepalive with user timeout: ETIMEDOUT after 10 s",
+                        "closed window: ETIMEDOUT after 2 s",
+                        "linger: closed after 2 s",
+                        "queue: 3 bytes, retransmitted");
+    }
+
+    @Test
+    void onlyAnAbsoluteWallClockTimerFollowsAStepOfTheClock() {
+        assertThat(
+                        printed(
+"""
+programs: { app: { command: [python3, timeouts.py, timers], directory: %s } }
+phases: { chaos: 40s }
+faults: [{ at: 2s, clock-skew: { nodes: [app], by: 20s } }]
+"""))
+                .containsExactly(
+                        "cancel on set: ECANCELED after 2 s",
+                        "absolute: expired after 10 s",
+                        "relative: expired after 30 s");
+    }
+}
