@@ -148,11 +148,11 @@ plans:
       - { after: { printed: { line: /begins/ }, by: app1 }, for: 20s, graceful-stop: { nodes: [app1] } }
       - { after: { printed: { line: /begins/ }, by: app2 }, within: 30s..60s, for: 20s, graceful-stop: { nodes: [app2] } }
 
-  # The primary is cut off with the application and the client, and acknowledges writes until it steps down.
+  # The primary is cut off from the other members, and acknowledges writes until it steps down.
   mongodb-rollback:
     seed: 1
     faults: |
-      - { during: 1s..5s, network-split: { groups: [[mongo1, app1, app2, client], [mongo2, mongo3]] } }
+      - { during: 1s..5s, partial-split: { one: [mongo1], other: [mongo2, mongo3] } }
 
   # The same for a master of Redis Cluster, until its node timeout.
   redis-cluster-failover:
