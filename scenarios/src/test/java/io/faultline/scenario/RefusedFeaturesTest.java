@@ -70,7 +70,7 @@ expect: { observed: [{ printed: { line: broken }, count: 0 }] }
         assertThat(run(SEMGET, "allowUnsupported: [semget]").result().verdict().answer())
                 .isEqualTo(Answer.VIOLATED);
         assertThat(
-                        run(SEMGET, "allowUnsupported: [msgget, 'ioctl:0x5416']")
+                        run(SEMGET, "allowUnsupported: [msgget, 'ioctl:0x8916']")
                                 .result()
                                 .verdict()
                                 .answer())
@@ -132,7 +132,7 @@ expect: { observed: [{ printed: { line: broken }, count: 0 }] }
                 ? "fails with *"
                         + Errno.text(support.errno())
                         + "*"
-                        + (reason.isEmpty() ? "" : ": " + reason)
+                        + (reason.isEmpty() ? "" : "; " + reason)
                 : reason;
     }
 }

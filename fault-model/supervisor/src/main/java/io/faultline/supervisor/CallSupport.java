@@ -25,7 +25,7 @@ final class CallSupport {
 
     /// Any number that Linux 6.1 does not have. A program that tries one expects old kernels.
     private static final Support NEWER =
-            fallback(ENOSYS, "older calls; any call that is newer than Linux 6.1");
+            fallback(ENOSYS, "the calls of Linux 6.1 instead of a newer one");
 
     static {
         list(partial("a hint without effect"), SystemCall.FADVISE64, SystemCall.READAHEAD);
@@ -78,7 +78,7 @@ final class CallSupport {
                 SystemCall.CLOCK_ADJTIME);
         list(partial("only reads"), SystemCall.PERSONALITY);
         list(
-                partial("`SA_NOCLDWAIT` has no effect; `SIG_IGN` for `SIGCHLD` has"),
+                partial("`SA_NOCLDWAIT` does not prevent zombies, but ignoring `SIGCHLD` does"),
                 SystemCall.RT_SIGACTION);
         list(
                 partial("a directory has one link, and reads do not change the access time"),

@@ -23,11 +23,20 @@ record IoctlCalls(Kernel kernel) {
     private static final int REQUEST_SIZE = 40;
 
     private static final int NAME_SIZE = 16;
+    private static final int TYPE_BITS = 0xFF00;
     private static final int QUEUE_LENGTH = 1000;
 
     long ioctl(InterceptedCall call) {
         var description = call.description(0);
-        var request = kernel.lookUp(Ioctl.TABLE, call.intArg(1));
+        int number = call.intArg(1);
+        boolean isForTerminal = (number & TYPE_BITS) == Ioctl.OTHER_TERMINAL_REQUESTS.number();
+        var request =
+                Ioctl.TABLE
+                        .find(number)
+                        .orElseGet(() ->
+                                isForTerminal
+                                        ? Ioctl.OTHER_TERMINAL_REQUESTS
+                                        : kernel.lookUp(Ioctl.TABLE, number));
         return switch (request) {
             case FIONREAD -> store(call, description.available());
             case FIONBIO -> setFlag(call, OpenFlags.NON_BLOCKING);
@@ -83,6 +92,7 @@ record IoctlCalls(Kernel kernel) {
                     TIOCGSID,
                     TCGETS2,
                     TIOCGPTN,
+                    OTHER_TERMINAL_REQUESTS,
                     BLKSSZGET,
                     BLKGETSIZE64,
                     FICLONE,

@@ -38,7 +38,7 @@ public final class SupportTables {
     }
 
     /// Whether a name is that of a feature, or has the form of an unlisted one such as
-    /// `ioctl:0x5416`. A feature that works counts too, so that a scenario stays valid once
+    /// `ioctl:0x8916`. A feature that works counts too, so that a scenario stays valid once
     /// Faultline supports it.
     public static boolean isKnown(String name) {
         var general =

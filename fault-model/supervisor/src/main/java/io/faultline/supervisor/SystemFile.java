@@ -79,7 +79,7 @@ enum SystemFile {
             kernel -> SystemTexts.sockets(kernel, true, false)),
     NET_TCP6(
             "/proc/net/tcp6",
-            partial("likewise"),
+            partial("only sockets that a process has open"),
             kernel -> SystemTexts.sockets(kernel, true, true)),
     NET_UDP("/proc/net/udp", SUPPORTED, kernel -> SystemTexts.sockets(kernel, false, false)),
     NET_UDP6("/proc/net/udp6", SUPPORTED, kernel -> SystemTexts.sockets(kernel, false, true)),

@@ -43,7 +43,8 @@ final class SystemFiles {
                     "/sys/FILE",
                     Support.fallback(
                             Errno.ENOENT,
-                            "defaults, as in a sandbox without sysfs; any other file"));
+                            "their defaults instead of any other file, as in a sandbox without"
+                                    + " sysfs"));
     private static final Feature OTHER_PROC =
             Feature.of("/proc/FILE", Support.optional(Errno.ENOENT).because("any other file"));
 

@@ -8,7 +8,7 @@ import static io.faultline.linux.abi.Support.fallback;
 import static io.faultline.linux.abi.Support.optional;
 import static io.faultline.linux.abi.Support.refused;
 
-/// The features of Linux that are no single call, flag or option, and that Faultline lacks.
+/// The features of Linux that are not a single call, flag or option, and that Faultline lacks.
 public enum Facility implements Feature {
     JOB_CONTROL(
             refused(EINVAL)

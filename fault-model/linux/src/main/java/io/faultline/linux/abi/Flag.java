@@ -27,7 +27,7 @@ public enum Flag implements Feature {
     O_APPEND(Group.OPEN, 0x400),
     O_NONBLOCK(Group.OPEN, 0x800),
     O_DSYNC(Group.OPEN, 0x1000),
-    O_ASYNC(Group.OPEN, 0x2000),
+    O_ASYNC(Group.OPEN, 0x2000, partial("no `SIGIO` is sent")),
     O_DIRECT(
             Group.OPEN,
             0x4000,
@@ -56,7 +56,7 @@ public enum Flag implements Feature {
     MAP_NONBLOCK(Group.MAP, 0x1_0000),
     MAP_STACK(Group.MAP, 0x2_0000),
     MAP_HUGETLB(Group.MAP, 0x4_0000, denied(ENOMEM, "no huge page is reserved")),
-    MAP_SYNC(Group.MAP, 0x8_0000, denied(EOPNOTSUPP, "the disk is no persistent memory")),
+    MAP_SYNC(Group.MAP, 0x8_0000, denied(EOPNOTSUPP, "the disk is not persistent memory")),
     MAP_FIXED_NOREPLACE(Group.MAP, 0x10_0000),
     MSG_OOB(Group.MESSAGE, 1, partial("for sending only; `POLLPRI` is never reported")),
     MSG_PEEK(Group.MESSAGE, 2),

@@ -46,6 +46,7 @@ public enum Ioctl implements Feature.Numbered {
     TIOCGSID(0x5429, denied(ENOTTY, "a host has no terminal")),
     TCGETS2(0x802C_542A, denied(ENOTTY, "a host has no terminal")),
     TIOCGPTN(0x8004_5430, denied(ENOTTY, "a host has no terminal")),
+    OTHER_TERMINAL_REQUESTS(0x5400, denied(ENOTTY, "a host has no terminal")),
     BLKSSZGET(0x1268, denied(ENOTTY, "a host has no block device")),
     BLKGETSIZE64(0x8008_1272, denied(ENOTTY, "a host has no block device")),
     FICLONE(0x4004_9409, denied(EOPNOTSUPP, "as on ext4, files share no blocks")),

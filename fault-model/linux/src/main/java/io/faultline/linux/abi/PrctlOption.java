@@ -38,7 +38,7 @@ public enum PrctlOption implements Feature.Numbered {
     PR_CAP_AMBIENT(47, partial("the set stays empty")),
     PR_GET_AUXV(0x4155_5856, fallback(EINVAL, "`getauxval`")),
     PR_SET_VMA(0x5356_4D41, fallback(EINVAL, "mappings without names")),
-    PR_SET_PTRACER(0x5961_6D61, fallback(EINVAL, "nothing, as without Yama"));
+    PR_SET_PTRACER(0x5961_6D61, fallback(EINVAL, "the default rules, as without Yama"));
 
     public static final FeatureTable<PrctlOption> TABLE =
             new FeatureTable<>("prctl", List.of(values()), optional(EINVAL));
