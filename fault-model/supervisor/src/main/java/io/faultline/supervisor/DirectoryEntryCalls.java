@@ -32,12 +32,13 @@ record DirectoryEntryCalls(Kernel kernel, PathCalls paths) {
                 path,
                 it ->
                         kernel.files()
+                                .entries()
                                 .makeDirectory(
                                         it, mode & PathCalls.PERMISSIONS & ~call.process.umask));
     }
 
     long remove(InterceptedCall call, PathArgument path, boolean isDirectory) {
-        return change(call, path, it -> kernel.files().remove(it, isDirectory));
+        return change(call, path, it -> kernel.files().entries().remove(it, isDirectory));
     }
 
     /// An ordinary user cannot create a device.
@@ -69,7 +70,7 @@ record DirectoryEntryCalls(Kernel kernel, PathCalls paths) {
                 call,
                 from,
                 it -> {
-                    kernel.files().rename(it, target, exchanges);
+                    kernel.files().entries().rename(it, target, exchanges);
                     kernel.processes().renamed(it.name(), target.name(), exchanges);
                 });
     }
@@ -89,15 +90,16 @@ record DirectoryEntryCalls(Kernel kernel, PathCalls paths) {
                 to,
                 it -> {
                     if (open instanceof OpenFile file) {
-                        kernel.files().link(file, it);
+                        kernel.files().entries().link(file, it);
                     } else {
-                        kernel.files().link(paths.resolve(call, from, follows), it);
+                        kernel.files().entries().link(paths.resolve(call, from, follows), it);
                     }
                 });
     }
 
     long symlink(InterceptedCall call, PathArgument path) {
-        return change(call, path, it -> kernel.files().makeSymbolicLink(call.pathArg(0), it));
+        return change(
+                call, path, it -> kernel.files().entries().makeSymbolicLink(call.pathArg(0), it));
     }
 
     long truncate(InterceptedCall call, PathArgument path) {

@@ -55,7 +55,7 @@ final class GuestProcess {
     boolean interceptsMappings;
 
     /// The `struct sigaction` that it has last set for `SIGSEGV`; null for the default.
-    byte[] faultAction;
+    byte[] segfaultAction;
 
     /// The loops with a counter that have ended after their thread gave way.
     final List<Set<Long>> waitingLoops = new ArrayList<>(0);
@@ -103,7 +103,7 @@ final class GuestProcess {
         limits = parent.limits.copy();
         scheduling = parent.scheduling;
         interceptsMappings = parent.interceptsMappings;
-        faultAction = parent.faultAction;
+        segfaultAction = parent.segfaultAction;
     }
 
     /// Closing any descriptor of a file releases the process's POSIX locks on it.

@@ -172,7 +172,7 @@ final class GuestScheduler {
                 return OptionalLong.empty();
             }
             if (stop.isIntercepted()) {
-                if (kernel.faults().observe(thread)) {
+                if (kernel.segfaults().observe(thread)) {
                     continue;
                 }
                 SpinDetector.leftLoop(thread);
@@ -182,7 +182,7 @@ final class GuestScheduler {
             } else if (stop.signal() == SignalDelivery.SIGSEGV
                     && thread.tracee.emulateTimestampRead(kernel.clock().monotonic())) {
                 kernel.clock().advance(TIMESTAMP_NANOS);
-                kernel.faults().restore(thread);
+                kernel.segfaults().restore(thread);
             } else {
                 signal = kernel.signals().arrived(thread, stop.signal());
                 continue;

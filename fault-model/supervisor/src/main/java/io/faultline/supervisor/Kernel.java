@@ -36,7 +36,7 @@ final class Kernel {
     private final SystemFiles systemFiles;
     private final DiskMappings mappings;
     private final UnixSocketNamespace unixNames = new UnixSocketNamespace(this);
-    private final FaultHandlers faults = new FaultHandlers(this);
+    private final SegfaultHandlers segfaults = new SegfaultHandlers(this);
     private final CallTable calls;
     private final Set<String> refusals = new HashSet<>();
 
@@ -141,8 +141,8 @@ final class Kernel {
         return signals;
     }
 
-    FaultHandlers faults() {
-        return faults;
+    SegfaultHandlers segfaults() {
+        return segfaults;
     }
 
     Futexes futexes() {

@@ -134,7 +134,7 @@ final class ProcessTable {
         process.deleteTimers();
         process.memory.release();
         process.memory = new AddressSpace();
-        process.faultAction = null;
+        process.segfaultAction = null;
         process.waitingLoops.clear();
         process.mapped.clear();
         thread.clearOnExit = 0;

@@ -139,7 +139,7 @@ final class SignalDelivery {
     /// @return the signal to deliver; 0 for one from outside the simulation
     int arrived(GuestThread thread, int number) {
         if (number == SIGSEGV) {
-            kernel.faults().delivered(thread.process);
+            kernel.segfaults().delivered(thread.process);
         }
         if (number == 0 || thread.tracee.signalCode() > 0) {
             return number; // The processor has raised it.

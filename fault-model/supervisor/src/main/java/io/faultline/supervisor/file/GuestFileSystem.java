@@ -14,7 +14,6 @@ import io.faultline.supervisor.file.MountTable.Mount;
 import io.faultline.supervisor.ptrace.GuestLauncher;
 import io.faultline.supervisor.ptrace.RealSystem;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -25,9 +24,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
-/// The path-based file operations (open, stat, mkdir, rename, remove) of a simulated host's native
-/// guests. They are performed on real files, through the [FileOperations] that Java programs use
-/// too.
+/// The path-based file operations (open, stat, chmod, listing) of a simulated host's native guests.
+/// They are performed on real files, through the [FileOperations] that Java programs use too.
 public final class GuestFileSystem {
     private static final int PERMISSIONS = 0xFFF;
 
@@ -39,7 +37,6 @@ public final class GuestFileSystem {
 
     private static final int OWNER_READ = 0x100;
     private static final int OWNER_WRITE = 0x80;
-    private static final int OWNER_SEARCH = 0x40;
 
     private final RealSystem real;
     private final HostFiles files;
@@ -47,6 +44,7 @@ public final class GuestFileSystem {
     private final Disk disk;
     private final FileOperations operations;
     private final FileEvents events = new FileEvents(this::entry);
+    private final EntryOperations entries;
     private final LongSupplier clock;
     private final Runnable listener;
     private final Function<String, List<String>> generated;
@@ -74,8 +72,13 @@ public final class GuestFileSystem {
         this.mounts = mounts;
         this.disk = disk;
         this.operations = new FileOperations(disk, FileOperations.Caller.SIMULATOR);
+        this.entries = new EntryOperations(this, files, events);
         this.clock = clock;
         this.listener = listener;
+    }
+
+    public EntryOperations entries() {
+        return entries;
     }
 
     public boolean exists(Location location) {
@@ -100,7 +103,7 @@ public final class GuestFileSystem {
                 Flag.AT_SYMLINK_NOFOLLOW.bit());
     }
 
-    private Abi.Stat realStat(String path) {
+    Abi.Stat realStat(String path) {
         ErrnoException.check(statAt(path));
         return Abi.Stat.decode(Abi.struct(real.buffered(Abi.STAT_SIZE)));
     }
@@ -120,7 +123,7 @@ public final class GuestFileSystem {
     }
 
     /// Installed files keep their time, by which interpreters validate their caches.
-    private FileNode node(Abi.Stat stat, Mount mount) {
+    FileNode node(Abi.Stat stat, Mount mount) {
         return files.node(
                 inode(stat),
                 mount == Mount.INSTALLED ? stat.modified() : HostFileSystem.INITIAL_TIME);
@@ -166,7 +169,7 @@ public final class GuestFileSystem {
     /// Creates an empty regular file, a Unix socket or a FIFO, as `mknod(2)`.
     public void makeNode(Location location, FileType type, int mode) {
         ErrnoException.failIf(exists(location), Errno.EEXIST);
-        create(
+        entries.create(
                 location,
                 mode | mark(type),
                 () ->
@@ -231,7 +234,7 @@ public final class GuestFileSystem {
                                 mode);
         long descriptor =
                 creates
-                        ? create(
+                        ? entries.create(
                                 location,
                                 mode,
                                 () -> operations.create(location.real(), open::getAsLong))
@@ -297,163 +300,6 @@ public final class GuestFileSystem {
                 Mount.MEMORY);
     }
 
-    public void makeDirectory(Location location, int mode) {
-        ErrnoException.failIf(exists(location), Errno.EEXIST);
-        FileOperations.Call<RuntimeException> call =
-                () ->
-                        real.call(
-                                SystemCall.MKDIRAT,
-                                RealSystem.AT_FDCWD,
-                                real.path(location.real()),
-                                mode);
-        create(
-                location,
-                mode,
-                () ->
-                        location.mount() == Mount.DISK
-                                ? operations.makeDirectory(location.real(), call)
-                                : call.run());
-    }
-
-    /// The real kernel cannot follow the link, because its target gets a prefix.
-    public void makeSymbolicLink(String target, Location location) {
-        ErrnoException.failIf(target.isEmpty(), Errno.ENOENT);
-        ErrnoException.failIf(exists(location), Errno.EEXIST);
-        mounts.forgetLinks();
-        create(
-                location,
-                -1,
-                () ->
-                        operations.create(
-                                location.real(),
-                                () ->
-                                        real.call(
-                                                SystemCall.SYMLINKAT,
-                                                real.path(HostFileSystem.LINK_PREFIX + target),
-                                                RealSystem.AT_FDCWD,
-                                                real.path(location.real()))));
-    }
-
-    /// @param mode set afterwards, because the JVM's umask must not matter; negative for none
-    private long create(Location location, int mode, LongSupplier operation) {
-        long result = changeEntries(operation, location);
-        if (mode >= 0) {
-            real.call(SystemCall.FCHMODAT, RealSystem.AT_FDCWD, real.path(location.real()), mode);
-        }
-        files.created(inode(realStat(location.real())), now());
-        events.created(location.real());
-        return result;
-    }
-
-    public void link(Location from, Location to) {
-        prepareMove(from, to);
-        link(from.real(), to, 0);
-    }
-
-    /// Gives a name to an open file, which may have none yet.
-    public void link(OpenFile file, Location to) {
-        ErrnoException.failIf(file.mount() != to.mount(), Errno.EXDEV);
-        files.copy(to.name());
-        link(file.path(), to, Flag.AT_SYMLINK_FOLLOW.bit());
-    }
-
-    private void link(String from, Location to, int flags) {
-        changeEntries(
-                () ->
-                        operations.create(
-                                to.real(),
-                                () ->
-                                        real.call(
-                                                SystemCall.LINKAT,
-                                                RealSystem.AT_FDCWD,
-                                                real.path(from),
-                                                RealSystem.AT_FDCWD,
-                                                real.path(to.real()),
-                                                flags)),
-                to);
-        events.created(to.real());
-    }
-
-    /// @param exchanges whether the two entries are swapped
-    public void rename(Location from, Location to, boolean exchanges) {
-        prepareMove(from, to);
-        if (exchanges) {
-            mounts.forgetLinks();
-        }
-        var source = events.find(from.real());
-        var target = events.find(to.real());
-        FileOperations.Call<RuntimeException> call =
-                () ->
-                        real.call(
-                                SystemCall.RENAMEAT2,
-                                RealSystem.AT_FDCWD,
-                                real.path(from.real()),
-                                RealSystem.AT_FDCWD,
-                                real.path(to.real()),
-                                exchanges ? Flag.RENAME_EXCHANGE.bit() : 0);
-        changeEntries(
-                () ->
-                        exchanges
-                                ? operations.exchange(from.real(), to.real(), call)
-                                : operations.rename(from.real(), to.real(), call),
-                from,
-                to);
-        if (!from.equals(to)) {
-            source.ifPresent(it -> events.moved(it, to.real()));
-            target.ifPresent(exchanges ? it -> events.moved(it, from.real()) : events::unlinked);
-        }
-    }
-
-    private void prepareMove(Location from, Location to) {
-        ErrnoException.failIf(from.mount() != to.mount(), Errno.EXDEV);
-        requireWritable(to.mount());
-        files.copy(from.name());
-        files.copy(to.name());
-        if (!FileType.REGULAR.isOf(realStat(from.real()))
-                || mounts.linkTarget(to.name()).isPresent()) {
-            mounts.forgetLinks();
-        }
-    }
-
-    public void remove(Location location, boolean isDirectory) {
-        ErrnoException.failIf(location.name().equals("/"), Errno.EBUSY);
-        files.copy(location.name());
-        if (mounts.linkTarget(location.name()).isPresent()) {
-            mounts.forgetLinks();
-        }
-        var entry = events.find(location.real());
-        changeEntries(
-                () ->
-                        operations.delete(
-                                location.real(),
-                                () ->
-                                        real.call(
-                                                SystemCall.UNLINKAT,
-                                                RealSystem.AT_FDCWD,
-                                                real.path(location.real()),
-                                                isDirectory ? Flag.AT_REMOVEDIR.bit() : 0)),
-                location);
-        entry.ifPresent(events::deleted);
-    }
-
-    /// Checks the permissions of the entries' directories, which the real kernel skips for root,
-    /// and sets their times. Python, for one, lists a directory again only if its time has changed.
-    private long changeEntries(LongSupplier operation, Location... entries) {
-        var directories = new ArrayList<FileNode>(entries.length);
-        for (var entry : entries) {
-            requireWritable(entry.mount());
-            var directory = realStat(MountTable.parent(entry.real()));
-            ErrnoException.failIf(
-                    FileType.DIRECTORY.isOf(directory)
-                            && (~directory.mode() & (OWNER_WRITE | OWNER_SEARCH)) != 0,
-                    Errno.EACCES);
-            directories.add(node(directory, entry.mount()));
-        }
-        long result = ErrnoException.check(operation.getAsLong());
-        directories.forEach(it -> it.touch(now()));
-        return result;
-    }
-
     public FileHandle handle(Location location) {
         files.copyFile(location.name());
         return new FileHandle(
@@ -488,7 +334,7 @@ public final class GuestFileSystem {
         signal(file.node(), file.path(), Inotify.IN_ATTRIB);
     }
 
-    private static void requireWritable(Mount mount) {
+    static void requireWritable(Mount mount) {
         ErrnoException.failIf(mount == Mount.INSTALLED, Errno.EROFS);
     }
 

@@ -7,7 +7,7 @@ import io.faultline.supervisor.ptrace.SharedPages;
 /// Keeps a guest's `SIGSEGV` handler safe from the trap of `rdtsc`. That trap is a `SIGSEGV`, and
 /// if the signal is blocked, Linux unblocks it and resets the handler before the supervisor can
 /// intervene (`force_sig_info_to_task`).
-record FaultHandlers(Kernel kernel) {
+record SegfaultHandlers(Kernel kernel) {
     /// The size of the kernel's `struct sigaction`, and the offset of its flags.
     private static final int ACTION_SIZE = 32;
 
@@ -26,22 +26,22 @@ record FaultHandlers(Kernel kernel) {
         }
         if (registers.argument(1) != 0) {
             var action = thread.tracee.memory().readMapped(registers.argument(1), ACTION_SIZE);
-            thread.process.faultAction = Abi.struct(action).getLong() == 0 ? null : action;
+            thread.process.segfaultAction = Abi.struct(action).getLong() == 0 ? null : action;
         }
         return true;
     }
 
     /// A real `SIGSEGV` is about to be delivered.
     void delivered(GuestProcess process) {
-        if (process.faultAction != null
-                && (Abi.struct(process.faultAction).getLong(FLAGS) & SA_RESETHAND) != 0) {
-            process.faultAction = null;
+        if (process.segfaultAction != null
+                && (Abi.struct(process.segfaultAction).getLong(FLAGS) & SA_RESETHAND) != 0) {
+            process.segfaultAction = null;
         }
     }
 
     /// Undoes the reset, if the trap that has just been handled has caused one.
     void restore(GuestThread thread) {
-        var action = thread.process.faultAction;
+        var action = thread.process.segfaultAction;
         if (action == null || !kernel.signals().hasDefaultAction(thread, SignalDelivery.SIGSEGV)) {
             return;
         }

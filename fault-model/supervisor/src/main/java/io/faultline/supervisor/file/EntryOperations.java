@@ -1,0 +1,192 @@
+package io.faultline.supervisor.file;
+
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
+import io.faultline.linux.FileOperations;
+import io.faultline.linux.HostFileSystem;
+import io.faultline.linux.abi.Flag;
+import io.faultline.supervisor.amd64.SystemCall;
+import io.faultline.supervisor.file.MountTable.Location;
+import io.faultline.supervisor.file.MountTable.Mount;
+import io.faultline.supervisor.ptrace.RealSystem;
+
+import java.util.ArrayList;
+import java.util.function.LongSupplier;
+
+/// The operations of a [GuestFileSystem] that create, rename and remove directory entries.
+public final class EntryOperations {
+    private static final int OWNER_WRITE_AND_SEARCH = 0xC0;
+
+    private final GuestFileSystem system;
+    private final RealSystem real;
+    private final HostFiles files;
+    private final MountTable mounts;
+    private final FileOperations operations;
+    private final FileEvents events;
+
+    EntryOperations(GuestFileSystem system, HostFiles files, FileEvents events) {
+        this.system = system;
+        this.real = system.real();
+        this.files = files;
+        this.mounts = system.mounts();
+        this.operations = system.operations();
+        this.events = events;
+    }
+
+    public void makeDirectory(Location location, int mode) {
+        ErrnoException.failIf(system.exists(location), Errno.EEXIST);
+        FileOperations.Call<RuntimeException> call =
+                () ->
+                        real.call(
+                                SystemCall.MKDIRAT,
+                                RealSystem.AT_FDCWD,
+                                real.path(location.real()),
+                                mode);
+        create(
+                location,
+                mode,
+                () ->
+                        location.mount() == Mount.DISK
+                                ? operations.makeDirectory(location.real(), call)
+                                : call.run());
+    }
+
+    /// The real kernel cannot follow the link, because its target gets a prefix.
+    public void makeSymbolicLink(String target, Location location) {
+        ErrnoException.failIf(target.isEmpty(), Errno.ENOENT);
+        ErrnoException.failIf(system.exists(location), Errno.EEXIST);
+        mounts.forgetLinks();
+        create(
+                location,
+                -1,
+                () ->
+                        operations.create(
+                                location.real(),
+                                () ->
+                                        real.call(
+                                                SystemCall.SYMLINKAT,
+                                                real.path(HostFileSystem.LINK_PREFIX + target),
+                                                RealSystem.AT_FDCWD,
+                                                real.path(location.real()))));
+    }
+
+    /// @param mode set afterwards, because the JVM's umask must not matter; negative for none
+    long create(Location location, int mode, LongSupplier operation) {
+        long result = changeEntries(operation, location);
+        if (mode >= 0) {
+            real.call(SystemCall.FCHMODAT, RealSystem.AT_FDCWD, real.path(location.real()), mode);
+        }
+        files.created(GuestFileSystem.inode(system.realStat(location.real())), system.now());
+        events.created(location.real());
+        return result;
+    }
+
+    public void link(Location from, Location to) {
+        prepareMove(from, to);
+        link(from.real(), to, 0);
+    }
+
+    /// Gives a name to an open file, which may have none yet.
+    public void link(OpenFile file, Location to) {
+        ErrnoException.failIf(file.mount() != to.mount(), Errno.EXDEV);
+        files.copy(to.name());
+        link(file.path(), to, Flag.AT_SYMLINK_FOLLOW.bit());
+    }
+
+    private void link(String from, Location to, int flags) {
+        changeEntries(
+                () ->
+                        operations.create(
+                                to.real(),
+                                () ->
+                                        real.call(
+                                                SystemCall.LINKAT,
+                                                RealSystem.AT_FDCWD,
+                                                real.path(from),
+                                                RealSystem.AT_FDCWD,
+                                                real.path(to.real()),
+                                                flags)),
+                to);
+        events.created(to.real());
+    }
+
+    /// @param exchanges whether the two entries are swapped
+    public void rename(Location from, Location to, boolean exchanges) {
+        prepareMove(from, to);
+        if (exchanges) {
+            mounts.forgetLinks();
+        }
+        var source = events.find(from.real());
+        var target = events.find(to.real());
+        FileOperations.Call<RuntimeException> call =
+                () ->
+                        real.call(
+                                SystemCall.RENAMEAT2,
+                                RealSystem.AT_FDCWD,
+                                real.path(from.real()),
+                                RealSystem.AT_FDCWD,
+                                real.path(to.real()),
+                                exchanges ? Flag.RENAME_EXCHANGE.bit() : 0);
+        changeEntries(
+                () ->
+                        exchanges
+                                ? operations.exchange(from.real(), to.real(), call)
+                                : operations.rename(from.real(), to.real(), call),
+                from,
+                to);
+        if (!from.equals(to)) {
+            source.ifPresent(it -> events.moved(it, to.real()));
+            target.ifPresent(exchanges ? it -> events.moved(it, from.real()) : events::unlinked);
+        }
+    }
+
+    private void prepareMove(Location from, Location to) {
+        ErrnoException.failIf(from.mount() != to.mount(), Errno.EXDEV);
+        GuestFileSystem.requireWritable(to.mount());
+        files.copy(from.name());
+        files.copy(to.name());
+        if (!FileType.REGULAR.isOf(system.realStat(from.real()))
+                || mounts.linkTarget(to.name()).isPresent()) {
+            mounts.forgetLinks();
+        }
+    }
+
+    public void remove(Location location, boolean isDirectory) {
+        ErrnoException.failIf(location.name().equals("/"), Errno.EBUSY);
+        files.copy(location.name());
+        if (mounts.linkTarget(location.name()).isPresent()) {
+            mounts.forgetLinks();
+        }
+        var entry = events.find(location.real());
+        changeEntries(
+                () ->
+                        operations.delete(
+                                location.real(),
+                                () ->
+                                        real.call(
+                                                SystemCall.UNLINKAT,
+                                                RealSystem.AT_FDCWD,
+                                                real.path(location.real()),
+                                                isDirectory ? Flag.AT_REMOVEDIR.bit() : 0)),
+                location);
+        entry.ifPresent(events::deleted);
+    }
+
+    /// Checks the permissions of the entries' directories, which the real kernel skips for root,
+    /// and sets their times. Python, for one, lists a directory again only if its time has changed.
+    private long changeEntries(LongSupplier operation, Location... entries) {
+        var directories = new ArrayList<FileNode>(entries.length);
+        for (var entry : entries) {
+            GuestFileSystem.requireWritable(entry.mount());
+            var directory = system.realStat(MountTable.parent(entry.real()));
+            ErrnoException.failIf(
+                    FileType.DIRECTORY.isOf(directory)
+                            && (~directory.mode() & OWNER_WRITE_AND_SEARCH) != 0,
+                    Errno.EACCES);
+            directories.add(system.node(directory, entry.mount()));
+        }
+        long result = ErrnoException.check(operation.getAsLong());
+        directories.forEach(it -> it.touch(system.now()));
+        return result;
+    }
+}
