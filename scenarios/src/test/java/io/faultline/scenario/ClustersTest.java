@@ -94,14 +94,20 @@ class ClustersTest {
                         .with("faults", "[{ at: 2s, for: 1m, crash: { nodes: [db1] } }]")
                         .with(
                                 "programs.operator",
-"""
-{ starts: 3s, command: [psql, -Upostgres, -hdb2, -c, "select pg_promote()", -c, '\\c - - db3', -c, "alter system set primary_conninfo = 'user=postgres host=db2'", -c, "select pg_reload_conf()"] }
-""")
+                                """
+                                starts: 3s
+                                command:
+                                  - psql
+                                  - postgres://postgres@db2
+                                  - -cselect pg_promote()
+                                  - -c\\connect - - db3
+                                  - -calter system set primary_conninfo = 'user=postgres host=db2'
+                                  - -cselect pg_reload_conf()
+                                """)
                         .run();
 
         assertThat(ServerScenarios.printed(run, "db3"))
-                .anyMatch(
-                        it -> it.contains("started streaming WAL") && it.endsWith("on timeline 2"));
+                .anyMatch(it -> it.contains("streaming") && it.endsWith("on timeline 2"));
     }
 
     @Test

@@ -122,11 +122,11 @@ class NativeServerCommandsTest {
         var run =
                 Cli.run(
                         "run",
-                        scenario("mkfifo pipe && echo started"),
+                        scenario("ipcmk --semaphore 1 && echo started"),
                         "--out",
                         place.resolve("out").toString());
 
         assertThat(run.code()).as(run::toString).isEqualTo(2);
-        assertThat(run.out()).contains("cache needs the system call mknod");
+        assertThat(run.out()).contains("cache needs semget");
     }
 }
