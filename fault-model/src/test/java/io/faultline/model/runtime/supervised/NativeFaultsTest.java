@@ -96,11 +96,12 @@ class NativeFaultsTest {
     }
 
     @Test
-    void aFullDiskRefusesWritesUntilItHasRoom() {
-        var run = ShellRun.of(place, "sleep 2; touch f; sleep 2; touch f && echo written");
+    void aFullDiskRefusesADirectoryButNotAnEmptyFileUntilItHasRoom() {
+        var run = ShellRun.of(place, "sleep 2; touch f; mkdir d; sleep 2; mkdir d && ls -d d f");
 
         assertThat(printed(run.during(1000, 3000, new DiskFull(HOST))))
-                .containsExactly("touch: cannot touch 'f': No space left on device", "written");
+                .containsExactly(
+                        "mkdir: cannot create directory 'd': No space left on device", "d", "f");
     }
 
     @Test
