@@ -271,7 +271,7 @@ class ProgramsTest {
                 REST + "programs: { clasPath: lib/*, zk1: { main: SERVER } }",
                 "programs.yaml:5:13: unknown key 'clasPath'; 'programs' takes classPath, libraries,"
                         + " preemptEvery, stepTime, enableAssertions, jvmOptions, startDate,"
-                        + " fileSystem, varyLoad — did you mean 'classPath'?");
+                        + " fileSystem, varyLoad, allowUnsupported — did you mean 'classPath'?");
         refuses(
                 REST + "programs: { classPath: [classes, lib/*], zk1: { main: SERVER } }",
                 "programs.yaml:5:24: classPath must be one text with ':' between its entries, as in"

@@ -90,7 +90,8 @@ class DocumentedCommandsTest {
                 "clusters",
                 "histories",
                 "languages",
-                "services"
+                "services",
+                "../reference/linux"
             })
     void everyNativeExamplePrintsWhatThePageShows(String page, @TempDir Path checkout)
             throws Exception {
