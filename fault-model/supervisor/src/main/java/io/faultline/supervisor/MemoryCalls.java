@@ -177,7 +177,7 @@ record MemoryCalls(Kernel kernel, LibraryPatches patches) {
         return address;
     }
 
-    /// Syncs the files' pages, whoever has changed them, so a read-only mapping will do.
+    /// Syncs the files' dirty pages, from any writer, so a read-only mapping is enough.
     long msync(InterceptedCall call) {
         ErrnoException.failIf(call.hasFlag(2, MS_SYNC) && call.hasFlag(2, MS_ASYNC), Errno.EINVAL);
         requireMapped(call, call.arg(2) & ~MS_SYNC);

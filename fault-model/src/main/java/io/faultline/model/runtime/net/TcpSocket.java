@@ -141,7 +141,7 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
     }
 
     /// The first call after the handshake reports its outcome. After a failure, the socket can
-    /// connect anew (`__inet_stream_connect`).
+    /// connect again (`__inet_stream_connect`).
     private int connectAgain() {
         if (connection.isConnecting() || !isConnectPending) {
             return connection.isConnecting() ? -EALREADY : -EISCONN;
