@@ -127,10 +127,13 @@ class Steps {
                     StandardWatchEventKinds.ENTRY_DELETE);
             Files.delete(
                     Files.move(Files.createFile(directory.resolve("a")), directory.resolve("b")));
-            Thread.sleep(200);
-            return service.take().pollEvents().stream()
-                    .map(it -> it.kind() + " " + it.context())
-                    .toList();
+            var events = new ArrayList<String>();
+            while (!events.contains("ENTRY_DELETE b")) {
+                var key = service.take();
+                key.pollEvents().forEach(it -> events.add(it.kind() + " " + it.context()));
+                key.reset();
+            }
+            return events;
         }
     }
 
