@@ -2,14 +2,21 @@ package io.faultline.report;
 
 import io.faultline.model.RecordCopier;
 import io.faultline.report.chart.TimelineData;
+import io.faultline.report.diagnosis.FailureChain;
+import io.faultline.report.diagnosis.Finding;
 import io.faultline.report.html.Html;
 import io.faultline.report.program.Excerpts;
+import io.faultline.report.program.FindingBar;
 import io.faultline.report.program.ProgramHtml;
 import io.faultline.report.program.ProgramRun;
 import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Verdict;
 
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Assembles the [HtmlReport] for a run of real programs, truncating excerpts and stack traces to
@@ -36,12 +43,14 @@ final class ProgramReport {
         HtmlReport.findings(result, below);
         threadFailures(result, below);
         MetricsSection.writeForPrograms(result, below);
+        AttemptHistogram.writeAll(result.measurements(), timeouts(result), below);
         HtmlReport.next(result, below);
         HtmlReport.facts(result, below);
         var middle = Html.part();
         ProgramHtml.write(
                 run,
                 result.verdict(),
+                bars(result.findings()),
                 CONTENT_BYTES - Excerpts.bytes(above) - Excerpts.bytes(below),
                 middle);
         var content = above.toString() + middle + below;
@@ -56,6 +65,45 @@ final class ProgramReport {
                         .map(TimelineData::data)
                         .filter(data -> Excerpts.bytes(data) <= room),
                 html -> html.raw(content));
+    }
+
+    /// Numbered as in the list of findings. A cascade is followed by a bar for each of its hosts.
+    private static List<FindingBar> bars(List<Finding> findings) {
+        var bars = new ArrayList<FindingBar>();
+        for (int i = 0; i < findings.size(); i++) {
+            var finding = findings.get(i);
+            var label =
+                    "#%s %s%s"
+                            .formatted(
+                                    i + 1,
+                                    finding.isCertain() ? "" : "suspected ",
+                                    finding.label());
+            bars.add(
+                    new FindingBar(
+                            finding.from(),
+                            finding.to(),
+                            label,
+                            label + ": " + finding.sentence()));
+            if (finding.certificate() instanceof FailureChain.Chain chain) {
+                chain.failures()
+                        .forEach(it ->
+                                bars.add(
+                                        new FindingBar(
+                                                it.from(),
+                                                finding.to(),
+                                                it.toString(),
+                                                it + " at " + it.from())));
+            }
+        }
+        return bars;
+    }
+
+    private static Map<String, Duration> timeouts(Result result) {
+        var timeouts = new HashMap<String, Duration>(); // looked up, never iterated
+        for (var traffic : result.clientHistory().requests().dependencies()) {
+            traffic.timeout().ifPresent(it -> timeouts.put(traffic.caller(), it));
+        }
+        return timeouts;
     }
 
     /// A sentence may quote the message of an exception, which has any length.

@@ -41,7 +41,11 @@ public record Expectations(
                         "how long a client of programs may wait for a response while no fault is"
                                 + " active, or off; default: 30s, and more after long outages or"
                                 + " for systems that start slowly")
-                Optional<OptionalLimit> progress) {
+                Optional<OptionalLimit> progress,
+        @Setting(
+                        "how long a client of programs may wait for a response while replicas are"
+                                + " down; default: not checked")
+                Optional<FailoverBound> failover) {
 
     /// The default of `slo`.
     static final Duration DEFAULT_SLO = Duration.ofSeconds(1);
@@ -80,7 +84,8 @@ public record Expectations(
                         List.of(),
                         List.of(),
                         slo,
-                        progress.filter(OptionalLimit.OFF::equals)));
+                        progress.filter(OptionalLimit.OFF::equals),
+                        Optional.empty()));
     }
 
     /// What a trace says to `observed` and `order`, in this order. The other expectations are

@@ -11,6 +11,7 @@ import io.faultline.report.diagnosis.Finding;
 import io.faultline.report.diagnosis.History;
 import io.faultline.report.diagnosis.OfferedLoad;
 import io.faultline.report.diagnosis.Outage;
+import io.faultline.report.diagnosis.ProgramSetup;
 import io.faultline.report.goal.Goal;
 import io.faultline.report.impact.Impact;
 import io.faultline.report.invariant.Invariant;
@@ -26,6 +27,9 @@ import io.faultline.report.verdict.HealedCore;
 import io.faultline.report.verdict.Occurrence;
 import io.faultline.report.verdict.Threshold;
 import io.faultline.scenario.check.ShardlessChecks;
+import io.faultline.scenario.client.Clients;
+import io.faultline.scenario.execution.SimulationOutput;
+import io.faultline.scenario.format.OptionalLimit;
 import io.faultline.scenario.format.Own;
 import io.faultline.scenario.judge.FaultTargets;
 import io.faultline.scenario.judge.InvariantCheck;
@@ -157,6 +161,7 @@ public record Judge(Scenario scenario) {
                 .forEach(measuring::add);
         if (frame.ofPrograms()) {
             measuring.addCalls(frame);
+            measuring.addAttempts(frame);
         }
         ownMetrics().forEach(measuring::add);
         for (var measured : scenario.thresholds().keySet()) {
@@ -165,6 +170,43 @@ public record Judge(Scenario scenario) {
             ThresholdCheck.errorRate(part, frame).ifPresent(rate -> measuring.add(rate, frame));
         }
         return measuring;
+    }
+
+    /// Prepares a run for its diagnoses.
+    History history(Course course, SimulationOutput output) {
+        var circumstances = circumstances(output.trace(), output.outcome());
+        return scenario.system() instanceof Programs programs
+                ? new History(course, circumstances, setup(programs, output))
+                : new History(course, circumstances);
+    }
+
+    private ProgramSetup setup(Programs programs, SimulationOutput output) {
+        var expect = scenario.expect();
+        var clients = scenario.clients().map(Clients::clients).orElse(Map.of());
+        var phases = scenario.phases().parts();
+        return new ProgramSetup(
+                ReplicaGroups.of(programs),
+                serverNames(scenario),
+                programs.hosts().stream()
+                        .filter(it -> programs.whole(it).healthcheck().isPresent())
+                        .collect(Collectors.toSet()),
+                clients.keySet().stream()
+                        .collect(
+                                Collectors.toMap(
+                                        it -> it,
+                                        it ->
+                                                clients.get(it).isOpenLoop()
+                                                        ? phases.verify()
+                                                        : phases.quiet())),
+                clients.values().stream().anyMatch(it -> it.schedule().isPresent()),
+                expect.progress().flatMap(OptionalLimit::limit),
+                !expect.progress().equals(Optional.of(OptionalLimit.OFF)),
+                Stream.concat(expect.never().stream(), expect.sometimes().stream())
+                        .flatMap(it -> Diagnosis.named(it).stream())
+                        .map(Diagnosis::name)
+                        .collect(Collectors.toSet()),
+                output.partings(),
+                scenario.roles());
     }
 
     /// What has to be known of a run to diagnose it.

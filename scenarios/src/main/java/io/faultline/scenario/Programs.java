@@ -6,6 +6,7 @@ import io.faultline.model.Setting;
 import io.faultline.model.runtime.disk.FileSystemModel;
 import io.faultline.scenario.client.LoadProfile;
 import io.faultline.scenario.format.NodeGroups;
+import io.faultline.scenario.program.HealthCheckSettings;
 import io.faultline.scenario.program.PreparedPrograms;
 import io.faultline.scenario.program.ProgramCode;
 import io.faultline.scenario.program.ProgramLaunch;
@@ -170,6 +171,9 @@ public record Programs(
                 .map(this::whole)
                 .filter(it ->
                         it.restartAfter().isPresent()
+                                || it.healthcheck()
+                                        .flatMap(HealthCheckSettings::restart)
+                                        .isPresent()
                                 || it.service().flatMap(ServiceKind::nativeServer).isPresent())
                 .isPresent();
     }

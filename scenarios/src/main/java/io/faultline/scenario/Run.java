@@ -7,7 +7,6 @@ import io.faultline.report.Result;
 import io.faultline.report.TextSummary;
 import io.faultline.report.course.Authority;
 import io.faultline.report.course.Course;
-import io.faultline.report.diagnosis.History;
 import io.faultline.report.program.PassingRuns;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckKind;
@@ -176,7 +175,7 @@ public record Run(Result result, SimulationOutput remains) {
         var outcome = remains.outcome();
         var course =
                 new Course(Authority.inCharge(trace), Judge.servers(scenario), remains.requests());
-        var history = new History(course, judge.circumstances(trace, outcome));
+        var history = judge.history(course, remains);
         var measuring = judge.measure(course, outcome.clock());
         var mandates = judge.check(course);
         measuring.read();

@@ -129,6 +129,7 @@ class FormerDefaultsTest {
                         List.of(),
                         List.of(),
                         Duration.ofSeconds(1),
+                        Optional.empty(),
                         Optional.empty());
 
         assertThat(promised(Scenario.named("old"))).isEqualTo(Promised.ALL);

@@ -227,6 +227,7 @@ class TagsTest {
                     LINE,
                     PHASE,
                     OUTCOME,
+                    ATTEMPT,
                     SUSPICION,
                     FAILURE,
                     HEALING,

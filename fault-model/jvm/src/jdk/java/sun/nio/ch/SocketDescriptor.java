@@ -33,7 +33,9 @@ final class SocketDescriptor extends Descriptor implements Stream {
 
     @Override
     public int read(byte[] to, int offset, int length) {
-        return call(() -> calls.read(to, offset, length));
+        int count = call(() -> calls.read(to, offset, length));
+        Computation.doOwedWork();
+        return count;
     }
 
     @Override

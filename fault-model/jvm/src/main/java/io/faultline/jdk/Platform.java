@@ -34,6 +34,14 @@ public interface Platform {
     /// Charges the running thread CPU time.
     void work(long nanos);
 
+    /// Returns the processor time of the requests that the running thread has read, and clears it.
+    long takeOwedWork();
+
+    /// Does work on the host's processors.
+    ///
+    /// @param completed runs in a later event
+    void compute(long nanos, Runnable completed);
+
     /// Schedules a runnable thread, now or after a short seeded delay.
     void ready(Step step);
 

@@ -24,6 +24,15 @@ public record NetworkPartitionState(SimTime since, List<List<NodeId>> sides, Lis
         return closed.isEmpty();
     }
 
+    /// Whether the link between two nodes is cut in either direction.
+    public boolean separates(NodeId one, NodeId other) {
+        return closed.stream()
+                .anyMatch(way ->
+                        sides.get(way.from).contains(one) && sides.get(way.to).contains(other)
+                                || sides.get(way.from).contains(other)
+                                        && sides.get(way.to).contains(one));
+    }
+
     private boolean isLike(NetworkPartitionState other) {
         return sides.equals(other.sides) && closed.equals(other.closed);
     }

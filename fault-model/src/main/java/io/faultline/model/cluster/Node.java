@@ -721,6 +721,19 @@ public class Node implements Host {
         return processor.beside(workFor(nanos), priority, call);
     }
 
+    /// As [#work], without the overhead of a slowdown.
+    @NonEvent
+    public Timer compute(long nanos, int priority, Runnable call) {
+        feel(nanos);
+        return processor.beside(nanos, priority, call);
+    }
+
+    /// How many nanoseconds of work one processor could have done since the run began.
+    @NonEvent
+    public long workDone() {
+        return processor.done();
+    }
+
     /// Puts data into the queue of what the node sends, which is not that of its work.
     ///
     /// @param nanos how long it takes once its turn has come

@@ -102,7 +102,7 @@ final class Server {
     }
 
     /// How much it could have done until now.
-    private long done() {
+    long done() {
         return stopped ? done : done + worth(simulation.localClock() - since);
     }
 

@@ -95,8 +95,13 @@ public final class Effect {
 
     /// The programs have kept the fault from changing anything so far.
     void prevented(String reason) {
+        annotate(new PreventedFault(fault, reason));
+    }
+
+    /// Attaches a value to the injection, in place of any earlier one.
+    void annotate(Object value) {
         var trace = Simulation.current("a fault").trace();
-        new Annotation<>(trace.get(injection), new PreventedFault(fault, reason)).addTo(trace);
+        new Annotation<>(trace.get(injection), value).addTo(trace);
     }
 
     /// Asks the budget of the run, if it has one, whether partitions may be taken out now. If not,

@@ -74,7 +74,7 @@ public final class RequestLog {
         }
     }
 
-    public RecordedRequests requests() {
-        return new RecordedRequests(attempts, transactions, defersWrites);
+    public RecordedRequests requests(List<DependencyTraffic> dependencies) {
+        return new RecordedRequests(attempts, transactions, defersWrites, dependencies);
     }
 }

@@ -138,6 +138,17 @@ public sealed interface ProgramObserved extends OfPart {
         }
     }
 
+    @Definition(
+            "the health check of a program passes for the first time since its start or a failure")
+    @Sentence(about = TRUTH, value = "becomes healthy")
+    record ProgramHealthy() implements ProgramObserved {}
+
+    @Definition(
+            "the health check of a program fails `retries` times in a row; `reason` describes the"
+                    + " last failure")
+    @Sentence(about = TRUTH, value = "becomes unhealthy: {reason}")
+    record ProgramUnhealthy(String reason) implements ProgramObserved {}
+
     @Definition("a program starts accepting connections on `port`")
     @Sentence(about = TRUTH, value = "listens on port {port}")
     record PortOpened(int port) implements ProgramObserved {}

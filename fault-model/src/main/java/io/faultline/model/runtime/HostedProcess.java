@@ -15,9 +15,12 @@ import io.faultline.model.network.Message;
 import io.faultline.model.observation.ProgramObserved;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
+import io.faultline.model.runtime.cpu.Processors;
 import io.faultline.model.runtime.disk.FileSystemModel;
 import io.faultline.model.runtime.disk.HostDisks;
 import io.faultline.model.runtime.disk.ProgramDisk;
+import io.faultline.model.runtime.health.HealthProber;
+import io.faultline.model.runtime.health.HealthRestart;
 import io.faultline.model.runtime.launch.StartDate;
 import io.faultline.model.runtime.net.NameService;
 import io.faultline.model.runtime.net.NetworkStack;
@@ -25,15 +28,23 @@ import io.faultline.model.runtime.net.NetworkStack;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.IntConsumer;
 
 /// The base actor for a simulated program, Java or native. It runs any initialisation steps, starts
 /// the program, stops or kills it when faults hit its node, and restarts it afterwards. It also
 /// owns the program's disk, which outlives each process.
 @Entity
 abstract class HostedProcess extends Guest {
+    /// How many nanoseconds a graceful stop may take before the program is killed, as with `docker
+    /// stop`.
+    static final long STOP_TIMEOUT = 10_000_000_000L;
+
+    private static final int KILLED = 137;
+
     private final NetworkStack network;
     private final OutputObserver printed = new OutputObserver();
     private final HostDisks disks;
@@ -57,6 +68,36 @@ abstract class HostedProcess extends Guest {
 
     /// The other replicas that wait for these steps.
     private final Set<HostedProcess> waiting = new LinkedHashSet<>();
+
+    /// The hosts that wait for this one to become healthy, or to start.
+    private final Set<HostedProcess> dependents = new LinkedHashSet<>();
+
+    private Processors processors;
+    private Optional<HealthProber> prober = Optional.empty();
+    private boolean hasLaunched;
+
+    /// Present while it is being stopped because of its health check.
+    private Optional<PendingRestart> pendingRestart = Optional.empty();
+
+    private record PendingRestart(String reason, Duration delay) {}
+
+    private final class ProbeTarget implements HealthProber.Target {
+
+        @Override
+        public Runnable execute(List<String> command, IntConsumer exited) {
+            return HostedProcess.this.execute(command, exited);
+        }
+
+        @Override
+        public void becameHealthy() {
+            releaseDependents();
+        }
+
+        @Override
+        public void restart(String reason, Duration delay) {
+            HostedProcess.this.stopUnhealthy(starts, reason, delay);
+        }
+    }
 
     /// The settings that do not depend on the kind of program, as in [ProcessSpec].
     ///
@@ -93,6 +134,14 @@ abstract class HostedProcess extends Guest {
     /// Ends the program at once, if it has ever started.
     abstract void kill();
 
+    /// As [HealthProber.Target#execute].
+    abstract Runnable execute(List<String> command, IntConsumer exited);
+
+    /// Null before the first start.
+    Processors processors() {
+        return processors;
+    }
+
     NetworkStack network() {
         return network;
     }
@@ -114,6 +163,10 @@ abstract class HostedProcess extends Guest {
 
     boolean isAskedToStop() {
         return isTerminated || host().isLeaving();
+    }
+
+    boolean isStopping() {
+        return isAskedToStop() || pendingRestart.isPresent();
     }
 
     /// Attaches a value to the latest start, in place of any earlier one.
@@ -155,17 +208,88 @@ abstract class HostedProcess extends Guest {
 
     /// Starts the program, unless its node has crashed since the start was scheduled.
     public void boot(int incarnation) {
-        if (!host().isUp() || host().incarnation() != incarnation) {
+        if (!host().isUp() || host().incarnation() != incarnation || !isAtRest()) {
             return;
         }
-        if (starts == 0 && awaitsFirstReplica()) {
+        if (starts == 0 && (awaitsFirstReplica() || awaitsDependency())) {
             return;
+        }
+        if (starts == 0) {
+            applyPolicy();
         }
         if (disk == null && lifetime.folder.isPresent()) {
             disk = new ProgramDisk(this, lifetime.folder.orElseThrow(), disks);
         }
         started = observe(new ProgramStarted(++starts));
-        launch(starts, nextStep());
+        launchNext();
+    }
+
+    @NonEvent
+    private void applyPolicy() {
+        var policy = HostPolicies.of(world, lifetime.node);
+        processors = new Processors(host(), policy.cpu(), () -> this.completeWork());
+        network.watchRequests(processors::charge);
+        prober =
+                policy.healthCheck()
+                        .map(it -> new HealthProber(toString(), it, network, new ProbeTarget()));
+    }
+
+    public void completeWork() {
+        processors.complete();
+    }
+
+    @NonEvent
+    private void launchNext() {
+        var step = nextStep();
+        if (step.isEmpty()) {
+            processors.chargeStart();
+            hasLaunched = true;
+            prober.ifPresentOrElse(HealthProber::start, this::releaseDependents);
+        }
+        launch(starts, step);
+    }
+
+    @NonEvent
+    private boolean awaitsDependency() {
+        var awaited =
+                HostPolicies.of(world, lifetime.node).dependencies().stream()
+                        .flatMap(it -> world.node(it).residents(HostedProcess.class))
+                        .filter(it ->
+                                !it.prober.map(HealthProber::isHealthy).orElse(it.hasLaunched))
+                        .findFirst();
+        awaited.ifPresent(it -> it.dependents.add(this));
+        return awaited.isPresent();
+    }
+
+    @NonEvent
+    private void releaseDependents() {
+        dependents.stream().filter(it -> it.starts == 0).forEach(HostedProcess::scheduleFirstStart);
+        dependents.clear();
+    }
+
+    /// Stops a program whose health check has failed. A paused one stops when it resumes.
+    public void stopUnhealthy(int start, String reason, Duration delay) {
+        if (start == starts && !isAtRest() && !isStopping()) {
+            pendingRestart = Optional.of(new PendingRestart(reason, delay));
+            terminate();
+            Kronos.after(STOP_TIMEOUT, Turn.TIMER.ofNobody(), () -> this.killUnhealthy(start));
+        }
+    }
+
+    public void killUnhealthy(int start) {
+        if (start == starts && !isAtRest()) {
+            kill();
+            exited(KILLED);
+        }
+    }
+
+    @NonEvent
+    private void releaseResources() {
+        pendingRestart = Optional.empty();
+        prober.ifPresent(HealthProber::stop);
+        if (processors != null) {
+            processors.clear();
+        }
     }
 
     @NonEvent
@@ -192,7 +316,7 @@ abstract class HostedProcess extends Guest {
     /// Continues after a step, unless a fault has ended the process since.
     public void stepSucceeded(int start, int incarnation) {
         if (starts == start && host().isUp() && host().incarnation() == incarnation) {
-            launch(starts, nextStep());
+            launchNext();
         }
     }
 
@@ -210,6 +334,8 @@ abstract class HostedProcess extends Guest {
 
     /// Handles an exit of the program that was not caused by a kill.
     void exited(int code) {
+        var unhealthy = pendingRestart;
+        releaseResources();
         printed.end();
         // A step that has handled SIGTERM may exit with 0 before its work is done.
         if (code == 0 && nextStep().isPresent() && !isTerminated && !host().isLeaving()) {
@@ -224,6 +350,9 @@ abstract class HostedProcess extends Guest {
             host().stopOnceDone(host().incarnation());
         } else if (isTerminated) {
             nodeStopCancelled();
+        } else if (unhealthy.isPresent()) {
+            annotate(exit, new HealthRestart(unhealthy.get().reason));
+            startIn(unhealthy.get().delay.toNanos());
         } else {
             lifetime.restartAfter.ifPresent(time -> startIn(time.toNanos()));
         }
@@ -260,6 +389,7 @@ abstract class HostedProcess extends Guest {
             network.powerOff(); // Before sockets are closed, since no message says so.
         }
         kill();
+        releaseResources();
         printed.end();
         if (disk != null && host().hasStopped()) {
             disk.store();

@@ -13,10 +13,12 @@ import io.faultline.model.observation.ProgramObserved.ThreadFreed;
 import io.faultline.model.observation.ProgramObserved.ThreadStuck;
 import io.faultline.model.runtime.launch.ProcessLaunch;
 
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntConsumer;
 
 /// The actor that runs an unmodified Java program ([ProcessSpec]) on a node. Each start is a new
 /// [GuestJvm]. The actor periodically checks the process for stalled threads, deadlocks and hangs.
@@ -150,6 +152,14 @@ class JavaProcess extends HostedProcess implements Upgradable {
         } catch (ReflectiveOperationException e) {
             throw new IllegalArgumentException(e);
         }
+    }
+
+    @Override
+    Runnable execute(List<String> command, IntConsumer exited) {
+        throw new UnsupportedInSimulation(
+                this
+                        + " runs as a Java program, so its healthcheck cannot run a command;"
+                        + " install the real server, or remove the healthcheck");
     }
 
     @Override

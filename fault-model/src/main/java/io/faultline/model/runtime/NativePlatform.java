@@ -21,6 +21,7 @@ import io.faultline.supervisor.TracedCall;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Provides one native Linux process with the clock, randomness, sockets and disk of its simulated
@@ -37,7 +38,10 @@ final class NativePlatform implements SimulatedHost {
         node = process.host();
         wakeups =
                 new ThreadWakeups(
-                        node, Kronos.random("threads/" + process), stepTime.toNanos(), true);
+                        node,
+                        Kronos.random("threads/" + process),
+                        stepTime.toNanos(),
+                        Optional.of(process.processors()));
         random = Kronos.random("program/" + process);
         nanoTimeOrigin = node.nanoTimeOrigin();
     }
@@ -99,6 +103,21 @@ final class NativePlatform implements SimulatedHost {
     @Override
     public Runnable after(long nanos, Runnable action) {
         return node.clock().timer(nanos, Turn.TIMER.ofNobody(), () -> post(action))::cancel;
+    }
+
+    @Override
+    public long takeOwedWork() {
+        return process.processors().takeOwed();
+    }
+
+    @Override
+    public Runnable compute(long nanos, Runnable step) {
+        return process.processors().run(nanos, () -> schedule(0, step));
+    }
+
+    @Override
+    public void measured(long nanos) {
+        process.processors().measured(nanos);
     }
 
     @Override

@@ -19,6 +19,7 @@ import io.faultline.model.observation.ProgramObserved.AssertionFailed;
 import io.faultline.model.observation.ProgramObserved.SpuriousWakeup;
 import io.faultline.model.observation.ProgramObserved.UncaughtException;
 import io.faultline.model.observation.ProgramObserved.UnsupportedFeature;
+import io.faultline.model.runtime.cpu.Processors;
 import io.faultline.model.runtime.disk.LibraryDirectory;
 import io.faultline.model.runtime.disk.ProgramDisk;
 import io.faultline.model.runtime.disk.RootDirectory;
@@ -44,6 +45,7 @@ public final class NodePlatform implements Platform {
     private final ProgramDisk disk;
     private final HostFileSystem folder;
     private final ThreadWakeups wakeups;
+    private final Optional<Processors> processors;
     private final long nanoTimeOrigin;
     private final long startDate;
 
@@ -54,6 +56,8 @@ public final class NodePlatform implements Platform {
 
     /// The trace index of the line that the latest write completed.
     private int lastLine = Integer.MAX_VALUE;
+
+    private boolean isStarting = true;
 
     /// Creates a platform without a simulated disk.
     ///
@@ -102,9 +106,17 @@ public final class NodePlatform implements Platform {
                                 .orElse(null);
         this.chance = Kronos.random("program/" + guest);
         this.order = Kronos.random("threads/" + guest);
-        // A library adapter has no disk, and is slowed per task instead of per step.
+        // A library adapter is slowed per task instead of per step.
+        this.processors =
+                guest instanceof JavaProcess process
+                        ? Optional.of(process.processors())
+                        : Optional.empty();
         this.wakeups =
-                new ThreadWakeups(guest.host(), order, command.stepTime().toNanos(), disk != null);
+                new ThreadWakeups(
+                        guest.host(),
+                        order,
+                        command.stepTime().toNanos(),
+                        processors.filter(_ -> disk != null));
     }
 
     /// The actor of the program.
@@ -113,8 +125,7 @@ public final class NodePlatform implements Platform {
     }
 
     /// The event in which a thread runs until it next blocks.
-    private static final class ThreadStep extends PostedEvent {
-        private final Guest guest;
+    private final class ThreadStep extends PostedEvent {
         private final Step step;
 
         /// The id of the platform thread that carries the step.
@@ -123,15 +134,18 @@ public final class NodePlatform implements Platform {
         /// Created by the watchdog thread, because few steps last until it first looks.
         private StepWatchdog watchdog;
 
-        ThreadStep(Guest guest, Step step) {
-            this.guest = guest;
+        ThreadStep(Step step) {
             this.step = step;
         }
 
         @Override
         protected void run() {
             carrier = Thread.currentThread().threadId();
+            long began = System.nanoTime();
             step.run();
+            if (processors.isPresent()) {
+                processors.get().measured(StepClock.processorTime(System.nanoTime() - began));
+            }
         }
 
         @Override
@@ -162,7 +176,7 @@ public final class NodePlatform implements Platform {
     }
 
     private void post(Step step) {
-        Simulation.current("a program").post(new ThreadStep(guest, step));
+        Simulation.current("a program").post(new ThreadStep(step));
     }
 
     @Override
@@ -187,7 +201,23 @@ public final class NodePlatform implements Platform {
 
     @Override
     public void ready(Step step) {
-        wakeups.schedule(0, () -> post(step));
+        long startCost = isStarting ? takeOwedWork() : 0;
+        isStarting = false;
+        if (startCost > 0) {
+            compute(startCost, () -> ready(step));
+        } else {
+            wakeups.schedule(0, () -> post(step));
+        }
+    }
+
+    @Override
+    public long takeOwedWork() {
+        return processors.isPresent() ? processors.get().takeOwed() : 0;
+    }
+
+    @Override
+    public void compute(long nanos, Runnable completed) {
+        processors.orElseThrow().run(nanos, completed);
     }
 
     @Override

@@ -16,18 +16,16 @@ import io.faultline.supervisor.file.HostFiles;
 
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.IntConsumer;
 
 /// The actor that runs a native Linux program ([NativeSpec]) on a node. Each start is a real
 /// process under a new [Supervisor]. A graceful stop sends the stop signal, and then `SIGKILL`
 /// after a timeout.
 @Entity
 class SupervisedProcess extends HostedProcess implements Upgradable {
-    /// How many nanoseconds a graceful stop may take before the program is killed, as with `docker
-    /// stop`.
-    private static final long STOP_TIMEOUT = 10_000_000_000L;
-
     private static final int SIGKILL = 9;
 
     private final NativeSpec spec;
@@ -109,9 +107,14 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
 
                     @Override
                     public boolean isStopping() {
-                        return isAskedToStop();
+                        return SupervisedProcess.this.isStopping();
                     }
                 });
+    }
+
+    @Override
+    Runnable execute(List<String> command, IntConsumer exited) {
+        return supervisor.execute(command, exited);
     }
 
     boolean mayLack(String feature) {

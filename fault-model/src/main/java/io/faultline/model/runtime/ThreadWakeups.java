@@ -4,12 +4,16 @@ import io.faultline.kernel.entity.Kronos;
 import io.faultline.kernel.random.RandomStream;
 import io.faultline.model.Turn;
 import io.faultline.model.cluster.Node;
+import io.faultline.model.runtime.cpu.Processors;
+
+import java.util.Optional;
 
 /// Decides when a runnable thread of a program runs. The random delay varies the interleaving.
 ///
 /// @param stepTime the processor time of each step, in nanoseconds
-/// @param isSlowed whether a slow node delays the steps
-record ThreadWakeups(Node host, RandomStream order, long stepTime, boolean isSlowed) {
+/// @param processors those of an unmodified program, whose steps a slow node delays
+record ThreadWakeups(
+        Node host, RandomStream order, long stepTime, Optional<Processors> processors) {
     /// The shortest delay in nanoseconds, and how much longer it can be.
     private static final long WAKING = 500;
 
@@ -18,7 +22,8 @@ record ThreadWakeups(Node host, RandomStream order, long stepTime, boolean isSlo
     /// @param post posts the event of the step
     void schedule(long nanos, Runnable post) {
         long late = nanos + WAKING + (order.nextLong() >>> 1) % LATE;
-        if (stepTime > 0 || isSlowed && host.laboursOverMessages()) {
+        if (stepTime > 0 || processors.isPresent() && host.laboursOverMessages()) {
+            processors.ifPresent(Processors::overheadPaid);
             host.enqueue(late + stepTime, Turn.DELIVERY.ofNobody(), post);
         } else {
             Kronos.after(late, Turn.DELIVERY.ofNobody(), post);

@@ -57,15 +57,7 @@ public record Workload(
     public Workload {
         schedule = List.copyOf(schedule);
         from = List.copyOf(from);
-        for (int i = 1; i < schedule.size(); i++) {
-            if (schedule.get(i).at().compareTo(schedule.get(i - 1).at()) <= 0) {
-                throw new IllegalArgumentException(
-                        "schedule must be in chronological order; got %sms after %sms"
-                                .formatted(
-                                        schedule.get(i).at().toMillis(),
-                                        schedule.get(i - 1).at().toMillis()));
-            }
-        }
+        RateChange.checkOrder(schedule);
         if (workers.isPresent() && discipline == Discipline.CONCURRENT) {
             throw new IllegalArgumentException(
                     "workers must not be combined with concurrent operations; remove one of the"

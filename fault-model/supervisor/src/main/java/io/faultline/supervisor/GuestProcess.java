@@ -69,6 +69,12 @@ final class GuestProcess {
     /// The timers from `timer_create`, by id.
     final SortedMap<Integer, TimerCalls.PosixTimer> timers = new TreeMap<>();
 
+    /// The real processor time that has been reported.
+    long measured;
+
+    /// The command that it belongs to; null for a process of the host's program.
+    SideCommand side;
+
     /// When it was created, on the monotonic clock.
     long started;
 
@@ -78,7 +84,7 @@ final class GuestProcess {
     /// As from `waitpid`; empty while it runs.
     OptionalInt status = OptionalInt.empty();
 
-    /// Creates the host's first process.
+    /// Creates a process without a parent.
     ///
     /// @param inodes supplies the inode numbers of sockets and pipes
     GuestProcess(int id, LongSupplier inodes) {
@@ -96,6 +102,7 @@ final class GuestProcess {
         memory = sharesMemory ? parent.memory.share() : parent.memory.copy();
         executable = parent.executable;
         observer = parent.observer.forked();
+        side = parent.side;
         directory = parent.directory;
         group = parent.group;
         session = parent.session;

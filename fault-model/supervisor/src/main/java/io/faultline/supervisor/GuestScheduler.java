@@ -86,14 +86,23 @@ final class GuestScheduler {
         forget(thread);
         thread.isScheduled = true;
         busy++;
-        kernel.host()
-                .schedule(kernel.clock().lead() + delay, () -> tracer.accept(() -> step(thread)));
+        Runnable step = () -> tracer.accept(() -> step(thread));
+        if (thread.owedWork > 0) {
+            thread.endWork = kernel.host().compute(thread.owedWork, step);
+            thread.owedWork = 0;
+        } else {
+            kernel.host().schedule(kernel.clock().lead() + delay, step);
+        }
     }
 
     /// Ends a thread's wait without waking it.
     void forget(GuestThread thread) {
         if (thread.call != null && blocked.remove(thread.call)) {
             cancelTimer(thread.call);
+        }
+        if (thread.endWork != null && !isStopped) {
+            thread.endWork.run();
+            thread.endWork = null;
         }
     }
 
@@ -143,11 +152,13 @@ final class GuestScheduler {
     }
 
     private void step(GuestThread thread) {
+        thread.endWork = null;
         var delay =
                 !thread.isGone && (thread.call == null || attempt(thread.call))
                         ? run(thread)
                         : OptionalLong.empty();
         thread.isScheduled = false;
+        measure(thread.process);
         delay.ifPresent(nanos -> schedule(thread, nanos));
         busy--;
         if (busy == 0) {
@@ -160,6 +171,11 @@ final class GuestScheduler {
         affinity.follow(thread.tracee);
         int signal = 0;
         while (true) {
+            thread.owedWork = signal == 0 ? kernel.host().takeOwedWork() : 0;
+            if (thread.owedWork > 0) {
+                thread.charge(thread.owedWork);
+                return OptionalLong.of(0);
+            }
             var stopped = resume(thread, signal);
             if (stopped.isEmpty()) {
                 return spun(thread);
@@ -190,6 +206,16 @@ final class GuestScheduler {
             if (Long.remainderUnsigned(kernel.host().random(), PREEMPT_EVERY) == 0) {
                 return OptionalLong.of(0);
             }
+        }
+    }
+
+    /// Reports the real processor time that a process of the program has used since the last call.
+    void measure(GuestProcess process) {
+        if (!process.hasExited() && process.side == null) {
+            long total =
+                    Math.max(process.measured, kernel.real().processorTime(process.leader.tid()));
+            kernel.host().measured(total - process.measured);
+            process.measured = total;
         }
     }
 

@@ -27,6 +27,12 @@ final class GuestThread {
 
     final ProcessorTime cpu = new ProcessorTime();
 
+    /// The nanoseconds of declared work that precede its next step.
+    long owedWork;
+
+    /// Ends the work that it is doing; else null.
+    Runnable endWork;
+
     /// Whether a step of it is posted or running.
     boolean isScheduled;
 

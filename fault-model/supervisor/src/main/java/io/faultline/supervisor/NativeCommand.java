@@ -28,6 +28,7 @@ public record NativeCommand(
     /// The file whose contents go to [SimulatedHost#openSdkOutput].
     public static final String SDK_OUTPUT = SDK_DIRECTORY + "/sdk.jsonl";
 
+    private static final String SYSTEM_PATH = "/usr/local/bin:/usr/bin:/bin";
     private static final Duration SPIN_LIMIT = Duration.ofSeconds(20);
 
     public NativeCommand {
@@ -46,10 +47,19 @@ public record NativeCommand(
         return new NativeCommand(arguments, environment, installations, other, spinLimit);
     }
 
+    /// Another command in the same environment, which also finds the programs that are installed
+    /// beside this one.
+    NativeCommand beside(List<String> other) {
+        var variables = new TreeMap<>(environment);
+        variables.putIfAbsent(
+                "PATH", Path.of(arguments.getFirst()).getParent() + ":" + SYSTEM_PATH);
+        return new NativeCommand(other, variables, installations, directory, spinLimit);
+    }
+
     /// All variables as `NAME=value`, with the defaults of a container.
     List<String> variables() {
         var all = new TreeMap<>(Abi.ENVIRONMENT);
-        all.putAll(Map.of("PATH", "/usr/local/bin:/usr/bin:/bin", "HOME", "/", "TZ", "UTC"));
+        all.putAll(Map.of("PATH", SYSTEM_PATH, "HOME", "/", "TZ", "UTC"));
         all.putAll(environment);
         return all.entrySet().stream().map(it -> it.getKey() + "=" + it.getValue()).toList();
     }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /// The simulated kernel's process table: creates and ends the native processes and threads of a
@@ -45,17 +46,34 @@ final class ProcessTable {
     }
 
     void startFirst(NativeCommand command) {
-        var tracee = launcher.spawn(CallTable.HARMLESS);
         first = new GuestProcess(++lastId, () -> ++lastInode);
-        var thread = register(first, tracee);
+        start(first, command, kernel.host()::print);
+    }
+
+    void startBeside(NativeCommand command, SideCommand side) {
+        side.leader = new GuestProcess(++lastId, () -> ++lastInode);
+        side.leader.side = side;
+        start(side.leader, command, side::wrote);
+    }
+
+    void kill(SideCommand side) {
+        List.copyOf(processes.values()).stream()
+                .filter(it -> it.side == side && !it.hasExited())
+                .forEach(it -> end(it, SignalDelivery.SIGKILL));
+    }
+
+    private void start(
+            GuestProcess process, NativeCommand command, BiConsumer<byte[], Boolean> output) {
+        var tracee = launcher.spawn(CallTable.HARMLESS);
+        var thread = register(process, tracee);
         var host = kernel.host();
-        first.descriptors.add(Device.reading(OpenFlags.READ_ONLY, _ -> new byte[0]), 0);
-        first.descriptors.add(Device.output(text -> host.print(text, false)), 0);
-        first.descriptors.add(Device.output(text -> host.print(text, true)), 0);
+        process.descriptors.add(Device.reading(OpenFlags.READ_ONLY, _ -> new byte[0]), 0);
+        process.descriptors.add(Device.output(text -> output.accept(text, false)), 0);
+        process.descriptors.add(Device.output(text -> output.accept(text, true)), 0);
         var path = command.arguments().getFirst();
         try {
-            first.directory = command.directory();
-            var file = ExecutableFile.find(kernel, first, path);
+            process.directory = command.directory();
+            var file = ExecutableFile.find(kernel, process, path);
             var arguments =
                     file.leading().isEmpty()
                             ? command.arguments()
@@ -130,7 +148,10 @@ final class ProcessTable {
     private void loaded(GuestThread thread, ExecutableFile file) {
         var process = thread.process;
         process.executable = file.location().name();
-        process.observer = kernel.host().executed(Path.of(file.location().real()));
+        process.observer =
+                process.side == null
+                        ? kernel.host().executed(Path.of(file.location().real()))
+                        : process.side;
         process.deleteTimers();
         process.memory.release();
         process.memory = new AddressSpace();
@@ -191,7 +212,11 @@ final class ProcessTable {
     /// @param status as from `waitpid`
     void end(GuestProcess process, int status) {
         releaseRobustFutexes(process);
+        kernel.scheduler().measure(process);
         kill(process, status);
+        if (process.side != null) {
+            process.side.ended(process, exitCode(status));
+        }
         if ((status & SIGNAL_BITS) == 0) {
             process.observer.exited(status >> Byte.SIZE, process == first);
         } else {
@@ -287,12 +312,13 @@ final class ProcessTable {
 
     /// The exit code of the first process as a shell reports it; empty while it runs.
     OptionalInt exitCode() {
-        if (first.status.isEmpty()) {
-            return first.status;
-        }
-        int status = first.status.getAsInt();
-        return OptionalInt.of(
-                (status & SIGNAL_BITS) == 0 ? status >> Byte.SIZE : SIGNALLED + status);
+        return first.status.isEmpty()
+                ? first.status
+                : OptionalInt.of(exitCode(first.status.getAsInt()));
+    }
+
+    private static int exitCode(int status) {
+        return (status & SIGNAL_BITS) == 0 ? status >> Byte.SIZE : SIGNALLED + status;
     }
 
     Collection<GuestProcess> all() {

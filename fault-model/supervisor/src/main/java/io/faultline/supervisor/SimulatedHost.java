@@ -29,6 +29,18 @@ public interface SimulatedHost {
     /// @return cancels the action
     Runnable after(long nanos, Runnable action);
 
+    /// Returns the processor time that the running thread owes for its program's start, or for the
+    /// requests that it has read, and clears it.
+    long takeOwedWork();
+
+    /// Schedules a thread's step after work on the host's processors.
+    ///
+    /// @return ends the work early
+    Runnable compute(long nanos, Runnable step);
+
+    /// Reports real processor time that guests have used.
+    void measured(long nanos);
+
     /// Wraps the work of another thread, so that it can call these methods while an event waits for
     /// it.
     Runnable bind(Runnable work);

@@ -12,6 +12,7 @@ import io.faultline.supervisor.ptrace.TracerThread;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntConsumer;
 
 /// Runs a simulated host's unmodified Linux processes under `ptrace`, in virtual time. It starts
 /// the first process and serves all system calls from a simulated kernel on a tracer thread. An
@@ -19,6 +20,7 @@ import java.util.Optional;
 public final class Supervisor {
     private final ProcessorAffinity affinity = new ProcessorAffinity();
     private final TracerThread tracer;
+    private final NativeCommand command;
     private Kernel kernel;
     private boolean isClosed;
 
@@ -30,6 +32,7 @@ public final class Supervisor {
             NativeCommand command,
             HostFiles files,
             Map<String, String> defaults) {
+        this.command = command;
         var spins = new SpinDetector(command.spinLimit());
         tracer = new TracerThread("supervisor of " + host.name(), host::bind, spins::check);
         try {
@@ -96,6 +99,18 @@ public final class Supervisor {
                                         .send(
                                                 kernel.processes().first(),
                                                 SignalInfo.fromKernel(signal)));
+    }
+
+    /// Runs another command in an event of the host, with the environment and the working directory
+    /// of the first.
+    ///
+    /// @param exited receives its exit code, unless the first process ends before
+    /// @return kills the command and its descendants
+    public Runnable execute(List<String> arguments, IntConsumer exited) {
+        var side = new SideCommand(exited);
+        kernel.scheduler()
+                .after(0, () -> kernel.processes().startBeside(command.beside(arguments), side));
+        return () -> kernel.scheduler().after(0, () -> kernel.processes().kill(side));
     }
 
     /// The real-time clock was set, so deadlines on it have moved.

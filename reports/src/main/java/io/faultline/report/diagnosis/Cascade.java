@@ -63,7 +63,8 @@ import java.util.function.Predicate;
             + " causal chain shows which damage caused which. Silence and rejections have no cause"
             + " in the trace, so they are attributed to the last recovery action on the shard"
             + " within the preceding B (a pause, a resume, a phase that moves entities, or a"
-            + " transfer)")
+            + " transfer). For programs: two hosts that no fault has hit, or the last replica of a"
+            + " program, exit, are stopped by their health check, or stop responding")
 public record Cascade() implements Diagnosis {
 
     private static final int LEAST_DEPTH = 2;

@@ -35,7 +35,12 @@ public sealed interface Certificate
                 Slow.Late,
                 NoProgress.Rollbacks,
                 NoProgress.Waiting,
-                Outage.Unavailable {
+                Outage.Unavailable,
+                GoodputCollapse.Collapse,
+                FutileRecovery.RestartLoop,
+                FutileRecovery.ElectionLoop,
+                FailureChain.Chain,
+                ReplicaQuorum.Minority {
 
     /// One of the facts, for people.
     ///

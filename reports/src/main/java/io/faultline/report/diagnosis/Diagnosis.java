@@ -89,7 +89,10 @@ public sealed interface Diagnosis
     }
 
     private List<Finding> findAndSayWho(History history) {
-        var found = find(history);
+        var found =
+                history.ofPrograms(this)
+                        .map(ProgramDiagnosis::findings)
+                        .orElseGet(() -> find(history));
         return found.isEmpty() || this instanceof GroundTruthBased
                 ? found
                 : Authority.shownIn(history.trace())
@@ -103,6 +106,25 @@ public sealed interface Diagnosis
     /// Where it is looked for in a run.
     default DiagnosisScope searched(History history) {
         return DiagnosisScope.EVERYWHERE;
+    }
+
+    private DiagnosisScope scope(History history) {
+        return history.ofPrograms(this)
+                .map(ProgramDiagnosis::scope)
+                .orElseGet(() -> searched(history));
+    }
+
+    /// Whether a run showed enough to look for it.
+    default boolean wasChecked(History history) {
+        return !scope(history).isNowhere();
+    }
+
+    /// Whether it is also looked for in runs of programs.
+    default boolean appliesToPrograms() {
+        return this instanceof QuorumLoss
+                || this instanceof Cascade
+                || this instanceof RecoveryLivelock
+                || this instanceof Metastable;
     }
 
     /// All kinds.
@@ -154,7 +176,7 @@ public sealed interface Diagnosis
                                         + found.sentence(),
                                 OptionalInt.of(found.witness())))
                 .orElseGet(() -> {
-                    var search = searched(history);
+                    var search = scope(history);
                     return search.isNowhere()
                             ? new Judgement(
                                     check, Concern.COVERAGE, Answer.INCONCLUSIVE, search.toString())

@@ -7,6 +7,7 @@ import io.faultline.report.impact.ImpactReader;
 import io.faultline.report.text.Quantity;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -23,6 +24,9 @@ public final class History {
     private ImpactReader impact;
     private Supplier<Service> service;
     private Supplier<Optional<Throughput>> throughput;
+
+    private Optional<ProgramHistory> programs = Optional.empty();
+    private Map<String, ProgramDiagnosis> programDiagnoses = Map.of();
 
     public History(Trace trace, Circumstances circumstances) {
         this.trace = Authority.inCharge(trace);
@@ -43,6 +47,24 @@ public final class History {
         }
         throughput = Throughput.in(course, circumstances.offered(), circumstances.end());
         impact = impactIn(course);
+    }
+
+    /// A run of programs.
+    public History(Course course, Circumstances circumstances, ProgramSetup setup) {
+        this(course, circumstances);
+        programs =
+                Optional.of(
+                        new ProgramHistory(trace, course.clientHistory(), setup, circumstances));
+        programDiagnoses = ProgramDiagnosis.all(programs.get());
+    }
+
+    /// Present for a run of programs.
+    public Optional<ProgramHistory> programs() {
+        return programs;
+    }
+
+    Optional<ProgramDiagnosis> ofPrograms(Diagnosis kind) {
+        return Optional.ofNullable(programDiagnoses.get(kind.name()));
     }
 
     private ImpactReader impactIn(Course course) {

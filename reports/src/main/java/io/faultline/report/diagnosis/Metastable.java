@@ -46,7 +46,9 @@ import java.util.stream.IntStream;
             + " responses stays that low until the end of the run, and clients send more requests"
             + " than they get responses. A system that is working off its backlog is not"
             + " metastable, however long that takes. In a retry storm most responses arrive too"
-            + " late, and the shards need not be considered healthy")
+            + " late, and the shards need not be considered healthy. For programs: after the last"
+            + " fault or load peak, the share of calls that succeed in time stays below 80 % of the"
+            + " baseline until the load ends")
 public record Metastable() implements Diagnosis {
 
     private static final int LEAST_LOW = 10;

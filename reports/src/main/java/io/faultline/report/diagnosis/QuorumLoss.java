@@ -62,12 +62,13 @@ import java.util.stream.Collectors;
             + " longer, or until an operator intervened. `permanent`: only an operator or a new"
             + " machine can end it, because too few shards remain for a majority. The others are on"
             + " nodes that were wiped and never replaced, or crashed permanently while no recovery"
-            + " was running")
+            + " was running. For programs, the shards are the replicas of a program, and"
+            + " `permanent` lasts with a fault until the end of the run")
 public record QuorumLoss() implements Diagnosis {
 
-    private static final String TRANSIENT = "transient";
-    private static final String PROLONGED = "prolonged";
-    private static final String PERMANENT = "permanent";
+    static final String TRANSIENT = "transient";
+    static final String PROLONGED = "prolonged";
+    static final String PERMANENT = "permanent";
 
     @Override
     public List<String> subtypes() {

@@ -39,7 +39,9 @@ import java.util.Optional;
             + " cycle of abstract states repeats three times in a row, spanning more than B, or"
             + " max(10, 3 · attempts · failed shards) attempts, phases and restarts occur within W"
             + " without lasting improvement. If `attempts` is `unlimited` or at least 1000: the run"
-            + " ends unhealthy after 10 timeouts or 100 attempts per failed shard")
+            + " ends unhealthy after 10 timeouts or 100 attempts per failed shard. For programs,"
+            + " `spinning`: from T until the end of the run, a program restarts three times without"
+            + " a successful start, or hosts take a role five times while no write succeeds")
 public record RecoveryLivelock() implements Diagnosis {
 
     static final String NAME = "recovery-livelock";

@@ -1,6 +1,8 @@
 package io.faultline.report.metric;
 
 import io.faultline.kernel.Trace;
+import io.faultline.model.history.AttemptSeries.Attempt;
+import io.faultline.model.history.AttemptSeries.Outcome;
 import io.faultline.report.course.Authority;
 import io.faultline.report.course.Course;
 import io.faultline.report.invariant.history.Servers;
@@ -71,6 +73,24 @@ public final class Measuring {
                     .map(value -> new Part(latency.metric(), Map.of(tag, value)))
                     .filter(part -> hasCalls(part, frame))
                     .forEach(part -> add(part, frame));
+        }
+    }
+
+    /// Adds the latency of attempts, with the answered and the abandoned ones of each dependency.
+    public void addAttempts(Frame frame) {
+        var all = new Part(ProgramMetrics.ATTEMPT_LATENCY, Map.of());
+        for (var traffic : course(all).clientHistory().requests().dependencies()) {
+            traffic.series()
+                    .attempts(0)
+                    .map(Attempt::outcome)
+                    .filter(it -> it == Outcome.ANSWERED || it == Outcome.ABANDONED)
+                    .filter(_ -> !traffic.isAmongReplicas())
+                    .distinct()
+                    .sorted()
+                    .forEach(it -> {
+                        add(all, frame);
+                        add(ProgramMetrics.attempts(traffic.caller(), traffic.callee(), it), frame);
+                    });
         }
     }
 

@@ -4,18 +4,21 @@ import static io.faultline.report.metric.MetricDefinition.count;
 import static io.faultline.report.metric.MetricDefinition.latency;
 import static io.faultline.report.metric.MetricDefinition.share;
 
+import io.faultline.kernel.SimTime;
 import io.faultline.model.Kind;
 import io.faultline.model.RegexLiteral;
+import io.faultline.model.history.AttemptSeries;
 import io.faultline.model.observation.ProgramObserved.Printed;
 
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// The built-in metrics that exist only for runs of real programs: client latency, outage length,
-/// error rate and printed lines. All but `lines.printed` are computed from the calls that client
-/// programs log to their output.
+/// error rate, the latency of single attempts, and printed lines. The first three are computed from
+/// the calls that client programs log to their output.
 public enum ProgramMetrics implements Metric {
     CLIENT_LATENCY(
             "time from a program's call until its response. A failed call counts as if it were"
@@ -30,6 +33,13 @@ public enum ProgramMetrics implements Metric {
             "fraction of programs' calls that were refused, had no answer, or had been pending for"
                     + " 10 s or more when their client or the run ended",
             share(Tag.OF_CALL, sieve -> () -> sieve.calls().errors(sieve))),
+    ATTEMPT_LATENCY(
+            "time from a request that a program or client writes to a TCP connection until the"
+                + " first byte of the response, or until the connection ends. Each retry is another"
+                + " attempt. Excludes the traffic among replicas",
+            latency(
+                    List.of(Tag.DURING, Tag.FROM, Tag.TO, Tag.ATTEMPT),
+                    sieve -> () -> attempts(sieve))),
     LINES_PRINTED(
             "lines that programs printed; measured only if a threshold, goal or cost names it",
             count(List.of(Tag.DURING, Tag.NODE, Tag.LINE), ProgramMetrics::lines));
@@ -55,7 +65,29 @@ public enum ProgramMetrics implements Metric {
 
     /// All metrics that describe what programs do.
     public static List<Metric> available() {
-        return Stream.concat(ofCalls().stream(), Stream.of(LINES_PRINTED)).toList();
+        return Stream.concat(ofCalls().stream(), Stream.of(ATTEMPT_LATENCY, LINES_PRINTED))
+                .toList();
+    }
+
+    /// The attempts of one program to another that ended in one way.
+    public static Part attempts(String caller, String callee, AttemptSeries.Outcome outcome) {
+        return new Part(
+                ATTEMPT_LATENCY,
+                Map.of(Tag.FROM, caller, Tag.TO, callee, Tag.ATTEMPT, Kind.name(outcome)));
+    }
+
+    private static Samples attempts(Sieve sieve) {
+        var samples = new Samples();
+        sieve.course().clientHistory().requests().dependencies().stream()
+                .filter(it -> !it.isAmongReplicas())
+                .filter(it ->
+                        sieve.is(Tag.FROM, it.caller()) || sieve.is(Tag.FROM, it.series().from()))
+                .filter(it -> sieve.is(Tag.TO, it.callee()) || sieve.is(Tag.TO, it.series().to()))
+                .flatMap(it -> it.series().attempts(sieve.end().nanos()))
+                .filter(it ->
+                        sieve.is(Tag.ATTEMPT, it.outcome()) && sieve.takes(new SimTime(it.sent())))
+                .forEach(it -> samples.add(it.latency()));
+        return samples;
     }
 
     private static Supplier<Tally> lines(Sieve sieve) {

@@ -3,6 +3,7 @@ package io.faultline.report.metric;
 import io.faultline.model.Definition;
 import io.faultline.model.Kind;
 import io.faultline.model.cluster.StatusReason;
+import io.faultline.model.history.AttemptSeries;
 import io.faultline.model.history.Operation;
 import io.faultline.model.monitor.AlertRule;
 import io.faultline.model.monitor.HealthLevel;
@@ -71,10 +72,15 @@ public enum Tag {
     ESCALATION("cause", EscalationCause.values()),
     @Definition("the kind of message")
     MESSAGE(MessageKind.ALL.toArray(MessageKind[]::new)),
-    @Definition("the node that sent a message")
+    @Definition("the node that sent a message, or the program or host that made an attempt")
     FROM,
-    @Definition("the node that a message was sent to")
+    @Definition(
+            "the node that a message was sent to, or the program or host that an attempt went to")
     TO,
+    @Definition(
+            "how an attempt of a program ended: with a response, because the caller closed the"
+                + " connection, because the connection failed, or not before the end of the run")
+    ATTEMPT("outcome", AttemptSeries.Outcome.values()),
     @Definition("why a message was lost")
     LOSS("cause", DropCause.values()),
     @Definition("why a client gave up")

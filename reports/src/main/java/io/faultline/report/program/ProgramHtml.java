@@ -3,6 +3,8 @@ package io.faultline.report.program;
 import io.faultline.report.html.Html;
 import io.faultline.report.verdict.Verdict;
 
+import java.util.List;
+
 /// Writes the sections of the HTML report that are specific to runs of real programs: the timeline,
 /// the merged log and the evidence for violations. They need `program.css` and `program.js`.
 public final class ProgramHtml {
@@ -16,10 +18,11 @@ public final class ProgramHtml {
     private ProgramHtml() {}
 
     /// @param budget the number of bytes that the sections may add to a document
-    public static void write(ProgramRun run, Verdict verdict, int budget, Html html) {
+    public static void write(
+            ProgramRun run, Verdict verdict, List<FindingBar> findings, int budget, Html html) {
         var evidence = run.evidence(verdict);
         var timeline = Html.part();
-        new TimelineHtml(run, evidence, timeline).write();
+        new TimelineHtml(run, evidence, timeline).write(findings);
         var unlinked = Html.part();
         EvidenceHtml.write(evidence, unlinked);
         int used = (int) (GROWTH * Excerpts.bytes(timeline.toString() + unlinked));

@@ -14,6 +14,7 @@ import java.util.List;
 /// the log.
 final class TimelineHtml {
 
+    private static final int FINDING_BYTES = 30_000;
     private static final int HOST_BYTES = 350_000;
     private static final int CLIENT_BYTES = 450_000;
     private static final int CHART_BYTES = 250_000;
@@ -32,7 +33,7 @@ final class TimelineHtml {
         failure = evidence.stream().limit(1).map(Evidence::time).toList();
     }
 
-    void write() {
+    void write(List<FindingBar> findings) {
         html.write(
                 "<div class=\"card\" id=\"lanes\" data-end=\"%s\"",
                 Timestamps.seconds(run.end().nanos()));
@@ -51,7 +52,8 @@ final class TimelineHtml {
                 <div id="tracks"><div id="cursor" hidden></div><div id="selection" hidden></div>
                 """);
         TimeAxis.write(run.end(), html);
-        boolean isMerged = lanes(HostLanes.of(run, evidence), HOST_BYTES);
+        boolean isMerged = lanes(FindingBar.lanes(findings), FINDING_BYTES);
+        isMerged |= lanes(HostLanes.of(run, evidence), HOST_BYTES);
         isMerged |= lanes(ClientLanes.of(run), CLIENT_BYTES);
         isMerged |= lanes(ClientLanes.charts(run), CHART_BYTES);
         var connections = ConnectionLanes.of(run);

@@ -50,6 +50,7 @@ public enum CheckKind {
     ASSERTIONS_UNDERSTOOD("assertions were understood"),
     FINAL_READ("clients read the final state"),
     CLIENT_PROGRESS("clients make progress"),
+    FAILOVER("clients survive the loss of replicas"),
     READ_PROGRESS("reads make progress"),
     SUPPORTED_FEATURES("Faultline supports the programs"),
 

@@ -10,17 +10,22 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// The main class of the built-in test client, which runs on a simulated host and executes a client
 /// that the scenario declares (HTTP, SQL, Kafka or Redis). It waits until the service works, sends
-/// load until the chaos phase ends, and reads the final state during the verify phase.
+/// load, and reads the final state during the verify phase.
 public final class ClientDriver {
 
     private static final Duration POLL = Duration.ofMillis(250);
     private static final Duration RETRY = Duration.ofMillis(500);
     private static final int CONNECT_MILLIS = 2000;
+
+    /// More sessions than this look at the phase less often, so that idle ones cost nothing.
+    private static final int SESSIONS_PER_POLL = 16;
 
     /// The final state is read several times, so that lagging replicas can be compared.
     private static final int FINAL_ROUNDS = 4;
@@ -29,9 +34,15 @@ public final class ClientDriver {
     private final boolean isRestart = RunPhase.CHAOS.hasBegun();
     private final OperationMix mix;
     private final Optional<VariedLoad> load;
+    private final Duration sessionPoll;
+
+    /// The earliest time of the next final write; empty before the first.
+    private OptionalLong nextProbe = OptionalLong.empty();
 
     private ClientDriver(DriverArguments settings) throws GeneralSecurityException {
         this.settings = settings;
+        sessionPoll =
+                POLL.multipliedBy(Math.ceilDiv(settings.number("concurrency"), SESSIONS_PER_POLL));
         // A restarted client cannot tell how much of the profile has passed.
         load = settings.optional("load").filter(_ -> !isRestart).map(VariedLoad::new);
         var http =
@@ -91,7 +102,11 @@ public final class ClientDriver {
         if (!driver.isRestart) {
             driver.awaitService();
         }
-        driver.sendLoad();
+        if (driver.settings.optional("arrivals").isPresent()) {
+            driver.sendOpenLoop();
+        } else {
+            driver.sendLoad();
+        }
         while (!RunPhase.VERIFY.hasBegun()) {
             Thread.sleep(POLL);
         }
@@ -130,6 +145,24 @@ public final class ClientDriver {
         }
     }
 
+    /// Each arrival takes an idle session, or a new one.
+    private void sendOpenLoop() throws InterruptedException {
+        var arrivals = new OpenLoop(settings, load, isRestart);
+        var idle = new ConcurrentLinkedQueue<ClientSession>();
+        for (int count = 0; arrivals.awaitArrival(); ) {
+            var session =
+                    idle.isEmpty()
+                            ? new ClientSession(Integer.toString(++count), count)
+                            : idle.remove();
+            start(
+                    "session-" + session.name(),
+                    () -> {
+                        step(session);
+                        idle.add(session);
+                    });
+        }
+    }
+
     private void sendLoad() {
         int concurrency = settings.number("concurrency");
         double meanNanos = 1e9 * concurrency / Double.parseDouble(settings.text("rate"));
@@ -157,6 +190,7 @@ public final class ClientDriver {
     /// Writes until it succeeds, which shows that writes work again after the faults. It does not
     /// begin during the final reads, which need a settled state.
     private void probe(ClientSession session) throws InterruptedException {
+        awaitProbeTurn();
         boolean isDone = RunPhase.VERIFY.hasBegun();
         while (!isDone) {
             try {
@@ -164,7 +198,23 @@ public final class ClientDriver {
                 isDone = true;
             } catch (RequestException _) {
                 Thread.sleep(RETRY);
+                awaitProbeTurn();
             }
+        }
+    }
+
+    /// Keeps the final writes of all sessions together to the client's rate.
+    private void awaitProbeTurn() throws InterruptedException {
+        long wait;
+        synchronized (this) {
+            long now = System.nanoTime();
+            wait = Math.max(0, nextProbe.orElse(now) - now);
+            nextProbe =
+                    OptionalLong.of(
+                            now + wait + (long) (1e9 / Double.parseDouble(settings.text("rate"))));
+        }
+        if (wait > 0) {
+            Thread.sleep(Duration.ofNanos(wait));
         }
     }
 
@@ -178,17 +228,18 @@ public final class ClientDriver {
 
     private boolean awaitTurn(long due) throws InterruptedException {
         return load.isPresent()
-                ? load.get().awaitUnlessQuiet(Duration.ofNanos(due - System.nanoTime()), POLL)
+                ? load.get()
+                        .awaitUnlessQuiet(Duration.ofNanos(due - System.nanoTime()), sessionPoll)
                 : awaitUnlessQuiet(due);
     }
 
-    private static boolean awaitUnlessQuiet(long due) throws InterruptedException {
+    private boolean awaitUnlessQuiet(long due) throws InterruptedException {
         while (!RunPhase.QUIET.hasBegun()) {
             long left = due - System.nanoTime();
             if (left <= 0) {
                 return true;
             }
-            Thread.sleep(Duration.ofNanos(Math.min(left, POLL.toNanos())));
+            Thread.sleep(Duration.ofNanos(Math.min(left, sessionPoll.toNanos())));
         }
         return false;
     }

@@ -6,7 +6,6 @@ import io.faultline.jdk.GuestReport.AttemptSent;
 import io.faultline.jdk.GuestReport.ClientStatus;
 import io.faultline.jdk.GuestReport.Status;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -15,8 +14,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// and prints each invocation and outcome, as in `call 2.17: add orders a`. The checkers build the
 /// operation history from these lines.
 final class ClientSession {
-
-    private static final Duration BACKOFF = Duration.ofMillis(100);
 
     private static final AtomicInteger CALLS = new AtomicInteger();
 
@@ -34,6 +31,10 @@ final class ClientSession {
     ClientSession(String name, int turn) {
         this.name = name;
         this.turn = turn;
+    }
+
+    String name() {
+        return name;
     }
 
     /// Makes a call with failover.
@@ -84,7 +85,8 @@ final class ClientSession {
                 } else {
                     System.out.println("retrying %s (%s): %s".formatted(id, what, e.logText()));
                 }
-                Thread.sleep(BACKOFF);
+                var transport = endpoint.transport();
+                Thread.sleep(transport.retryDelays().after(transport.retries() - left + 1));
             }
         }
     }

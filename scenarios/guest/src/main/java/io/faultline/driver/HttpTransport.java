@@ -90,6 +90,11 @@ final class HttpTransport implements Transport {
     }
 
     @Override
+    public RetryDelays retryDelays() {
+        return RetryDelays.of(settings);
+    }
+
+    @Override
     public Answer send(String server, DriverArguments request, Map<String, String> values)
             throws RequestException, InterruptedException {
         if (setup.isEmpty()) {

@@ -16,6 +16,10 @@ interface Transport {
     /// How often a failed request may be sent again.
     int retries();
 
+    default RetryDelays retryDelays() {
+        return RetryDelays.DEFAULT;
+    }
+
     /// A successful response.
     ///
     /// @param account a human-readable description of the request and its status

@@ -17,7 +17,8 @@ import java.util.TreeMap;
 
 /// Aggregates, over all runs of a search, the Antithesis SDK assertions that at least one run must
 /// satisfy: a `sometimes` must be true, and a `reachable` or an `always` must be reached. A single
-/// run that misses one is therefore not inconclusive.
+/// run that misses one is therefore not inconclusive. `expect.failover` likewise needs only one run
+/// that tests it.
 ///
 /// @param runs the number of runs that satisfied each assertion, by name
 public record SearchAssertions(SortedMap<String, Long> runs) {

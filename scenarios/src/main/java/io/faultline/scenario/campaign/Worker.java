@@ -3,6 +3,7 @@ package io.faultline.scenario.campaign;
 import io.faultline.kernel.Agenda;
 import io.faultline.kernel.Outcome;
 import io.faultline.model.RecordCopier;
+import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckKind;
 import io.faultline.scenario.Judge;
 import io.faultline.scenario.Run;
@@ -17,6 +18,7 @@ import io.faultline.scenario.program.PreparedPrograms;
 import io.faultline.scenario.worker.SimulationHandle;
 
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -167,7 +169,12 @@ public final class Worker {
             return RunRecord.of(task, run);
         }
         var programs = PreparedPrograms.of(scenario.system().code());
-        var assertions = SearchAssertions.of(programs.assertions().coverage(run.result().trace()));
+        var exercised = new HashMap<>(programs.assertions().coverage(run.result().trace()));
+        // Only some seeds take out a replica and nothing else.
+        run.result().verdict().judgements().stream()
+                .filter(it -> it.is(CheckKind.FAILOVER))
+                .forEach(it -> exercised.put(it.name(), it.answer() != Answer.INCONCLUSIVE));
+        var assertions = SearchAssertions.of(exercised);
         var judged = assertions.defer(run);
         var plain = RunRecord.of(task, judged);
         var log =

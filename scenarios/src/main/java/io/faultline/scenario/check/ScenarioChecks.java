@@ -28,6 +28,7 @@ public final class ScenarioChecks extends ScenarioValidator {
                         new TopologyChecks(bindings, problems),
                         new ProgramChecks(bindings, problems),
                         new ProgramFaultChecks(bindings, problems),
+                        new OrchestrationChecks(bindings, problems),
                         new ClientChecks(bindings, problems),
                         new ProtocolChecks(bindings, problems),
                         new TimeChecks(bindings, problems),

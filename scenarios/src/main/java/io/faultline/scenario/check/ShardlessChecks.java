@@ -1,6 +1,7 @@
 package io.faultline.scenario.check;
 
 import io.faultline.model.Protocol;
+import io.faultline.report.diagnosis.Diagnosis;
 import io.faultline.report.invariant.history.HistoryCheck;
 import io.faultline.report.verdict.Occurrence;
 import io.faultline.scenario.FormerDefaults;
@@ -78,6 +79,8 @@ public record ShardlessChecks(Bindings bindings, Vocabulary vocabulary, Problems
 
     private boolean isOfPrograms(String name) {
         return name.equals(Judge.ANYTHING)
+                        || Diagnosis.named(name).filter(Diagnosis::appliesToPrograms).isPresent()
+                                && !name.endsWith("{parked}")
                 ? ScenarioValidator.hasPrograms(bindings)
                 : Arrays.stream(Occurrence.values())
                         .anyMatch(it -> it.isOfPrograms() && it.label().equals(name));
@@ -104,7 +107,10 @@ public record ShardlessChecks(Bindings bindings, Vocabulary vocabulary, Problems
     private void refuse(String what, Place place) {
         problems.add(
                 place,
-                "'%s' requires shards, but the scenario defines none; remove it, or set topology.partitions"
+                (ScenarioValidator.hasPrograms(bindings)
+                                ? "'%s' applies only to models, not to programs; remove it"
+                                : "'%s' requires shards, but the scenario defines none; remove it,"
+                                        + " or set topology.partitions")
                         .formatted(what));
     }
 

@@ -173,7 +173,8 @@ final class ThresholdChecks extends ScenarioValidator {
                 switch (tag) {
                     case "partition" -> range("P", size("topology.partitions"));
                     case "node" -> hasPrograms() ? "" : range("n", known.size());
-                    case "from", "to" -> range("n", known.size() - 1) + ", " + COORDINATOR;
+                    case "from", "to" ->
+                            hasPrograms() ? "" : range("n", known.size() - 1) + ", " + COORDINATOR;
                     default -> "";
                 };
         return numbered.isEmpty()
@@ -191,7 +192,13 @@ final class ThresholdChecks extends ScenarioValidator {
                             .mapToObj(i -> "P" + i)
                             .toList();
             case "node" -> of(topology -> TopologyChecks.nodes(topology, false));
-            case "from", "to" -> of(topology -> TopologyChecks.nodes(topology, true));
+            case "from", "to" ->
+                    Stream.concat(
+                                    of(topology -> TopologyChecks.nodes(topology, true)).stream(),
+                                    programs().stream()
+                                            .flatMap(it -> it.programs().keySet().stream()))
+                            .distinct()
+                            .toList();
             case "region" -> of(Topology::regionNames);
             case "zone" -> of(Topology::zoneNames);
             case "rack" -> of(Topology::rackNames);

@@ -3,7 +3,11 @@ package io.faultline.scenario.cli;
 import io.faultline.report.WholeFile;
 import io.faultline.report.metric.Metric;
 import io.faultline.report.text.Quantity;
+import io.faultline.scenario.Programs;
+import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
+import io.faultline.scenario.ScenarioWriter;
+import io.faultline.scenario.calibrate.CpuCalibration;
 import io.faultline.scenario.calibrate.FitReport;
 import io.faultline.scenario.calibrate.GoodnessOfFit;
 import io.faultline.scenario.calibrate.LatencyPredictor;
@@ -12,6 +16,8 @@ import io.faultline.scenario.format.DataFiles;
 import io.faultline.scenario.format.EmpiricalDistributionReader;
 import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
+import io.faultline.scenario.judge.StartupFailure;
+import io.faultline.scenario.tune.ScenarioTextEditor;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,7 +33,8 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /// Implements `faultline calibrate`, which tests whether latencies measured in a real system match
-/// those that a scenario predicts, and suggests timeouts that would explain a difference.
+/// those that a scenario predicts, and suggests timeouts that would explain a difference. Without
+/// measurements, it measures the processor time of programs.
 @Command(
         name = "calibrate",
         description = {
@@ -35,7 +42,10 @@ import java.util.concurrent.Callable;
                 + " predicts. If the difference is statistically significant, it suggests timeouts"
                 + " that would explain it.",
             "The exit code is 0 if the difference is not significant, 4 if it is, and 2 if the runs"
-                    + " produce too few samples of the metric."
+                    + " produce too few samples of the metric.",
+            "Without --measured, runs the programs of a scenario once without faults, and prints"
+                    + " their processor time as cpu settings. The exit code is 2 if none served"
+                    + " requests."
         },
         mixinStandardHelpOptions = true)
 final class CalibrateCommand implements Callable<Integer> {
@@ -49,7 +59,6 @@ final class CalibrateCommand implements Callable<Integer> {
     @Option(
             names = "--measured",
             paramLabel = "FILE",
-            required = true,
             description =
                     "The measured latencies: a CSV file with one value per row, an HdrHistogram"
                             + " log, or the output of ping.")
@@ -97,6 +106,14 @@ final class CalibrateCommand implements Callable<Integer> {
             description = "Writes an HTML report that plots both distributions.")
     private Path page;
 
+    @Option(
+            names = "--emit",
+            paramLabel = "FILE",
+            description =
+                    "Without --measured, also writes the scenario with the cpu settings to this"
+                            + " file.")
+    private Path emit;
+
     @Option(names = "--json", description = "Prints one JSON object.")
     private boolean json;
 
@@ -104,6 +121,12 @@ final class CalibrateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        if (measured == null) {
+            return measureProcessorTime();
+        }
+        if (emit != null) {
+            throw new UsageException("--emit applies only without --measured");
+        }
         if (runs < 1) {
             throw new UsageException("--runs must be at least 1; got " + runs);
         }
@@ -160,6 +183,43 @@ final class CalibrateCommand implements Callable<Integer> {
             WholeFile.write(page, report.page(source.arguments()));
         }
         return fit.isChance() ? Exit.OK : Exit.MISSED;
+    }
+
+    private int measureProcessorTime() throws IOException {
+        var scenario = source.read();
+        if (!(scenario.system() instanceof Programs programs)) {
+            throw new UsageException(
+                    "a model needs --measured=FILE, the latencies of the real system");
+        }
+        for (var option : List.of("--column", "--unit", "--rows", "--metric", "--runs", "--page")) {
+            if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+                throw new UsageException(option + " applies only with --measured=FILE");
+            }
+        }
+        if (emit != null) {
+            WholeFile.check(emit);
+        }
+        var run = Run.of(CpuCalibration.unloaded(scenario), "", Version.text());
+        var calibration = CpuCalibration.of(programs, run.remains().cpu());
+        var out = spec.commandLine().getOut();
+        if (calibration.costs().isEmpty() && !json) {
+            out.println(
+                    scenario.name()
+                            + ": no program served five requests in a run without faults; "
+                            + run.falseStart()
+                                    .map(StartupFailure::sentence)
+                                    .orElse("add a client, or lengthen phases.chaos"));
+        } else {
+            out.print(json ? calibration.json(scenario.name()) : calibration.text());
+        }
+        if (emit != null && !calibration.costs().isEmpty()) {
+            var full = ScenarioWriter.write(source.read(source.source(), calibration.overrides()));
+            WholeFile.write(
+                    emit,
+                    ScenarioTextEditor.of(source.source(), calibration.overrides(), full)
+                            .orElse(full));
+        }
+        return calibration.costs().isEmpty() ? Exit.NOTHING : Exit.OK;
     }
 
     private static String metric(Scenario scenario) {

@@ -6,6 +6,7 @@ import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioParser;
 import io.faultline.scenario.Source;
 import io.faultline.scenario.campaign.Campaign;
+import io.faultline.scenario.campaign.LocalEngine;
 import io.faultline.scenario.campaign.Planner;
 import io.faultline.scenario.campaign.RunLog;
 import io.faultline.scenario.store.CampaignDirectory;
@@ -95,6 +96,10 @@ abstract class CellsCommand implements Callable<Integer> {
     /// Parses the scenario with overrides, keeping the source positions of its settings.
     final ParsedScenario with(Map<String, String> values) {
         return source.written(source.source(), values);
+    }
+
+    final LocalEngine localEngine() {
+        return jobs.engine();
     }
 
     final void remark(String text) {

@@ -7,6 +7,7 @@ import io.faultline.report.text.Quantity;
 import io.faultline.report.verdict.Answer;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
+import io.faultline.scenario.calibrate.CpuCalibration;
 import io.faultline.scenario.campaign.BaselineFailure;
 import io.faultline.scenario.campaign.DirectoryLock;
 import io.faultline.scenario.program.OwnCode;
@@ -103,6 +104,11 @@ final class RunCommand implements Callable<Integer> {
                     watch.silence(); // or else the summary could come to stand behind the bar
                 }
                 watch.aside(() -> print(summary(run)));
+            }
+            // It depends on the machine, so it belongs to neither standard output nor the results.
+            var uncharged = CpuCalibration.uncharged(run.remains().cpu());
+            if (uncharged.isPresent()) {
+                watch.aside(() -> err.println("  note  cpu: " + uncharged.get()));
             }
             var results = write(scenario, run);
             build.write(results);

@@ -14,6 +14,7 @@ import io.faultline.scenario.store.CampaignDirectory;
 import io.faultline.scenario.sweep.ParameterSweep;
 import io.faultline.scenario.sweep.SystemAxes;
 import io.faultline.scenario.tune.MeasuredCells;
+import io.faultline.scenario.tune.TimeoutCandidates;
 import io.faultline.scenario.tune.Tuner;
 import io.faultline.scenario.tune.TuningGoal;
 import io.faultline.scenario.tune.TuningObjective;
@@ -85,13 +86,14 @@ final class TuneCommand extends CellsCommand {
 
     @Option(
             names = "--vary",
-            paramLabel = "PATH=VALUES",
+            paramLabel = "PATH[=VALUES]",
             description = {
                 "A setting or parameter and its values; may be repeated. With a preset, the"
                         + " system's own setting names work too.",
                 "Default: protocol.detector=around, which tries each duration of the detector at"
                     + " half, the same as and double its current value; with a preset, the system's"
-                    + " settings. Programs have no default: name a parameter.",
+                    + " settings. Programs have no default: name a parameter. A timeout of programs"
+                    + " needs no values: they are derived from the latencies of attempts.",
                 "For example: --vary suspect=1s..5s:5 --vary protocol.barrier=around"
             })
     private List<String> vary = new ArrayList<>();
@@ -145,9 +147,11 @@ final class TuneCommand extends CellsCommand {
         }
         var today = with(Map.of());
         var system = new SystemAxes(today);
+        var derived = ofPrograms && seeds > 0 ? derive(seeds) : List.<TimeoutCandidates>of();
+        var listed = vary.stream().map(it -> withValues(it, derived)).toList();
         var axes =
                 system.restated(
-                        axes(vary.isEmpty() ? List.of(system.defaultPath() + "=around") : vary),
+                        axes(vary.isEmpty() ? List.of(system.defaultPath() + "=around") : listed),
                         this::remark);
         var varied = cells(scenario, axes, seeds);
         if (varied.isEmpty()) {
@@ -156,7 +160,8 @@ final class TuneCommand extends CellsCommand {
         var cells = varied.get().after(today, axes, "./faultline run " + arguments());
         var confirming =
                 UsageException.ifInvalid(() -> Seeds.from(scenario.seed() + seeds, freshSeeds));
-        var asked = new Tuner.Plan(cells, reached, costs, confirming, thorough, ofPrograms);
+        var asked =
+                new Tuner.Plan(cells, reached, costs, confirming, thorough, ofPrograms, derived);
         var plan =
                 RecordCopier.in(
                         asked,
@@ -181,6 +186,27 @@ final class TuneCommand extends CellsCommand {
                 plan.cells(),
                 new SeedShardOptions(),
                 log -> tune(plan, cells, log));
+    }
+
+    private List<TimeoutCandidates> derive(int seeds) {
+        return UsageException.ifInvalid(() ->
+                vary.stream()
+                        .filter(it -> !it.contains("="))
+                        .map(it ->
+                                TimeoutCandidates.measure(
+                                        it,
+                                        values -> with(values).scenario(),
+                                        localEngine(),
+                                        seeds))
+                        .toList());
+    }
+
+    private static String withValues(String varied, List<TimeoutCandidates> derived) {
+        return derived.stream()
+                .filter(it -> it.path().equals(varied))
+                .map(it -> varied + "=" + String.join(",", it.axis().values()))
+                .findFirst()
+                .orElse(varied);
     }
 
     private List<TuningObjective> costs(List<String> toMinimise) {

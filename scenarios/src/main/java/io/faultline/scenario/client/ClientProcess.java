@@ -1,9 +1,13 @@
 package io.faultline.scenario.client;
 
 import io.faultline.driver.ClientDriver;
+import io.faultline.model.Backoff;
+import io.faultline.model.Full;
 import io.faultline.model.Part;
+import io.faultline.model.Slots;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.runtime.ProcessSpec;
+import io.faultline.model.workload.Arrivals;
 import io.faultline.scenario.service.ServiceKind;
 import io.faultline.toolchain.BundledClasses;
 
@@ -20,6 +24,9 @@ import java.util.stream.IntStream;
 /// Builds the simulated JVM process for a client that a scenario declares. The process runs
 /// [ClientDriver], and receives the client's settings as `key=value` arguments.
 public final class ClientProcess {
+
+    /// Later retries repeat the last delay.
+    private static final int MOST_DELAYS = 1000;
 
     private final List<String> arguments = new ArrayList<>();
 
@@ -71,7 +78,15 @@ public final class ClientProcess {
 
     private void add(DeclaredClient client) {
         add("rate", client.rate().perSecond());
-        add("concurrency", client.concurrency());
+        add("concurrency", client.sessions());
+        if (client.isOpenLoop()) {
+            add("arrivals", client.arrivals().orElse(Arrivals.RANDOM).name());
+            add(
+                    "schedule",
+                    client.schedule().orElse(List.of()).stream()
+                            .map(it -> it.at().toNanos() + " " + it.perSecond())
+                            .toList());
+        }
         add("keys", client.keys());
         add("id", client.id().name());
         add("accounts", client.accounts());
@@ -88,6 +103,7 @@ public final class ClientProcess {
                     }
                     add("http.timeout", http.timeout());
                     add("http.retries", http.retries());
+                    http.backoff().ifPresent(it -> add(it, http.retries()));
                     if (!http.base64().isEmpty()) {
                         add("http.base64", http.base64());
                     }
@@ -114,6 +130,18 @@ public final class ClientProcess {
         client.operations().forEach(this::addRequest);
         if (ClientWorkload.of(client.operations().keySet()) == ClientWorkload.REGISTERS) {
             add("write.overwrites", true);
+        }
+    }
+
+    private void add(Backoff backoff, int retries) {
+        add(
+                "http.backoff.delays",
+                IntStream.rangeClosed(1, Math.min(retries, MOST_DELAYS))
+                        .mapToObj(it -> backoff.after(it).toNanos())
+                        .toList());
+        add("http.backoff.slots", backoff.jitter() instanceof Slots(int slots) ? slots : 1);
+        if (backoff.jitter() instanceof Full) {
+            add("http.backoff.uniform", true);
         }
     }
 

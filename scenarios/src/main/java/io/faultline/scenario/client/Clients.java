@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// The `clients` section of a scenario: test clients that are declared in YAML instead of written
 /// in Java. The warm-up phase is extended until every client reports that it is ready.
@@ -87,6 +88,12 @@ public record Clients(
 
     public Set<String> names() {
         return clients.keySet();
+    }
+
+    /// How long an attempt of each client may take.
+    public Map<String, Duration> timeouts() {
+        return names().stream()
+                .collect(Collectors.toMap(it -> it, it -> clients.get(it).timeout()));
     }
 
     /// The most by which a run is extended for missing writes.

@@ -4,9 +4,13 @@ import io.faultline.driver.IdFormat;
 import io.faultline.model.Rate;
 import io.faultline.model.Setting;
 import io.faultline.model.cluster.NodeId;
+import io.faultline.model.workload.Arrivals;
+import io.faultline.model.workload.RateChange;
 import io.faultline.scenario.format.Literal;
 
+import java.time.Duration;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,13 +31,23 @@ public record DeclaredClient(
         @Setting(
                         value =
                                 "the average rate of operations, at random intervals; lower while"
-                                        + " sessions wait for responses",
+                                        + " sessions wait for responses, unless the load is an open"
+                                        + " loop",
                         byDefault = "10/s")
                 Rate rate,
         @Setting(
-                        value = "the number of sessions, each of which makes one call at a time",
-                        byDefault = "4")
-                int concurrency,
+                        "the number of sessions, each of which makes one call at a time until chaos"
+                                + " ends; default: 4")
+                Optional<Integer> concurrency,
+        @Setting(
+                        "makes the load an open loop, in which operations begin at this spacing"
+                            + " whatever the responses, until the verify phase; default: sessions,"
+                            + " but random with a schedule")
+                Optional<Arrivals> arrivals,
+        @Setting(
+                        "changes of the rate of an open loop, each taking effect at a given time;"
+                                + " default: none")
+                Optional<List<RateChange>> schedule,
         @Setting(
                         value =
                                 "the number of values of $key, or of lists that transactions use at"
@@ -73,11 +87,19 @@ public record DeclaredClient(
                 List<RequestTemplate> setup) {
 
     private static final int MOST = 1000;
+    private static final int SESSIONS = 4;
 
     public DeclaredClient {
         accounts = List.copyOf(accounts);
         setup = List.copyOf(setup);
-        checkCount("concurrency", concurrency);
+        concurrency.ifPresent(it -> checkCount("concurrency", it));
+        schedule = schedule.map(List::copyOf);
+        schedule.ifPresent(RateChange::checkOrder);
+        if (concurrency.isPresent() && (arrivals.isPresent() || schedule.isPresent())) {
+            throw new IllegalArgumentException(
+                    "with arrivals or a schedule, any number of calls may be pending; remove"
+                            + " concurrency");
+        }
         checkCount("keys", keys);
         var operations =
                 operations(write, append, read, list, copy, transfer, balances, transaction);
@@ -149,6 +171,27 @@ public record DeclaredClient(
             request.ifPresent(it -> operations.put(name, it));
         }
         return operations;
+    }
+
+    int sessions() {
+        return concurrency.orElse(SESSIONS);
+    }
+
+    /// Whether operations begin without waiting for earlier ones.
+    public boolean isOpenLoop() {
+        return arrivals.isPresent() || schedule.isPresent();
+    }
+
+    /// The longest timeout of its attempts.
+    Duration timeout() {
+        return Stream.of(
+                        http.map(HttpService::timeout),
+                        kafka.map(KafkaCluster::timeout),
+                        sql.map(SqlDatabase::timeout),
+                        redis.map(RedisDatabase::timeout))
+                .flatMap(Optional::stream)
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
     }
 
     /// The defined requests, by operation name.

@@ -1,6 +1,7 @@
 package io.faultline.scenario.client;
 
 import io.faultline.driver.Placeholders;
+import io.faultline.model.Backoff;
 import io.faultline.model.Require;
 import io.faultline.model.Setting;
 import io.faultline.model.cluster.NodeId;
@@ -11,6 +12,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The `http` settings of a declared client: the hosts, timeout and retries, and which status codes
@@ -29,6 +31,8 @@ public record HttpService(
                                     + " only if it contains $id",
                         byDefault = "0")
                 int retries,
+        @Setting("the delay before a retry; default: 100ms, without growth or jitter")
+                Optional<Backoff> backoff,
         @Setting(value = "the statuses that mean success, such as 201 or 2xx", byDefault = "[2xx]")
                 List<Literal> ok,
         @Setting(

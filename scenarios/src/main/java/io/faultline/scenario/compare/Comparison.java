@@ -241,6 +241,16 @@ public final class Comparison {
         return shown;
     }
 
+    /// The fewest pairs of runs with which one of some differences can be significant. Even if all
+    /// n pairs agree, the p-value is 2 / 2^n.
+    public static int pairsNeeded(List<? extends MetricChange> differences) {
+        long tests =
+                differences.stream()
+                        .filter(it -> !it.isNone() && !it.figure().equals(ComparedMetric.FAILING))
+                        .count();
+        return (int) Math.ceil(Math.log(2 * Math.max(1, tests) / HALF) / Math.log(2));
+    }
+
     Pairing pairing() {
         return pairing;
     }

@@ -10,7 +10,9 @@ import io.faultline.kernel.entity.Kronos;
 import io.faultline.model.ModelSettings;
 import io.faultline.model.World;
 import io.faultline.model.fault.FaultPlan;
+import io.faultline.model.history.DependencyTraffic;
 import io.faultline.model.history.RequestLog;
+import io.faultline.model.runtime.HostPolicies;
 import io.faultline.model.runtime.NativeSpec;
 import io.faultline.model.runtime.ProcessSpec;
 import io.faultline.model.runtime.UnsupportedInSimulation;
@@ -22,8 +24,10 @@ import io.faultline.report.verdict.Threshold;
 import io.faultline.scenario.Alteration;
 import io.faultline.scenario.Alteration.Reroll;
 import io.faultline.scenario.Programs;
+import io.faultline.scenario.ReplicaGroups;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
+import io.faultline.scenario.client.Clients;
 import io.faultline.scenario.execution.AbortWatch.Ended;
 import io.faultline.scenario.program.ProgramDirectories;
 import io.faultline.scenario.worker.SimulationHandle;
@@ -31,6 +35,7 @@ import io.faultline.scenario.worker.SimulationHandle;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -107,11 +112,34 @@ public final class InProcessRunner implements SimulationRunner {
                 output.flatMap(OutputLimit::exceeded),
                 ready.world.truth().partings(),
                 HostDisks.of(ready.world).losses(),
-                RequestLog.of(ready.world).requests(),
+                RequestLog.of(ready.world).requests(dependencies(scenario, ready.world)),
                 scenario.system().isBlackBox()
                         ? NameService.of(ready.world).unreached()
                         : List.of(),
-                hangs.finish(ended.outcome()));
+                hangs.finish(ended.outcome()),
+                scenario.system() instanceof Programs
+                        ? HostPolicies.usage(ready.world)
+                        : List.of());
+    }
+
+    private static List<DependencyTraffic> dependencies(Scenario scenario, World world) {
+        if (!(scenario.system() instanceof Programs programs)) {
+            return List.of();
+        }
+        var groups = ReplicaGroups.of(programs);
+        var timeouts = scenario.clients().map(Clients::timeouts).orElse(Map.of());
+        return NameService.of(world).attempts().stream()
+                .map(it ->
+                        new DependencyTraffic(
+                                programs.programOn(it.from()).orElse(it.from()),
+                                programs.programOn(it.to()).orElse(it.to()),
+                                groups.stream()
+                                        .anyMatch(group ->
+                                                group.contains(it.from())
+                                                        && group.contains(it.to())),
+                                Optional.ofNullable(timeouts.get(it.from())),
+                                it))
+                .toList();
     }
 
     @Override

@@ -5,15 +5,18 @@ import io.faultline.jdk.Platform;
 import io.faultline.model.Part;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.runtime.Executable;
+import io.faultline.model.runtime.HostPolicies;
 import io.faultline.model.runtime.InitSteps;
 import io.faultline.model.runtime.NativeLaunch;
 import io.faultline.model.runtime.NativeSpec;
 import io.faultline.model.runtime.ProcessSpec;
+import io.faultline.model.runtime.cpu.CpuSettings;
 import io.faultline.model.runtime.disk.FileSystemModel;
 import io.faultline.scenario.Phases;
 import io.faultline.scenario.Programs;
 import io.faultline.scenario.format.Literal;
 import io.faultline.scenario.program.CommandProgram;
+import io.faultline.scenario.program.HealthCheckSettings;
 import io.faultline.scenario.program.ProgramDirectories;
 import io.faultline.scenario.program.ProgramSettings;
 import io.faultline.scenario.program.ServiceProgram;
@@ -25,6 +28,8 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Translates a scenario's `programs` settings into the specifications of the simulated JVM or
 /// native processes of one run, one for each host.
@@ -43,9 +48,26 @@ record ProgramProcesses(
         var load =
                 programs.load(phases, seed)
                         .map(it -> it.text(beginning.plus(phases.warmup()).toEpochMilli()));
-        return programs.hosts().stream()
-                .map(host -> nativePart(host).orElseGet(() -> part(host, load)))
+        var policies =
+                new HostPolicies(
+                        programs.hosts().stream()
+                                .collect(Collectors.toMap(NodeId::new, this::policy)));
+        return Stream.concat(
+                        Stream.of(policies),
+                        programs.hosts().stream()
+                                .map(host -> nativePart(host).orElseGet(() -> part(host, load))))
                 .toList();
+    }
+
+    private HostPolicies.Policy policy(String host) {
+        var settings = programs.whole(host);
+        return new HostPolicies.Policy(
+                settings.cpu().orElse(CpuSettings.FREE),
+                settings.healthcheck().map(HealthCheckSettings::check),
+                settings.dependsOn().orElse(List.of()).stream()
+                        .flatMap(it -> programs.hosts(it).stream())
+                        .map(NodeId::new)
+                        .toList());
     }
 
     private Optional<Part> nativePart(String host) {

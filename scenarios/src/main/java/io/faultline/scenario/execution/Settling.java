@@ -70,7 +70,9 @@ record Settling(Scenario scenario, Simulation simulation, World world) {
 
     private ClientHistory history() {
         return ClientHistory.of(
-                simulation.trace(), Judge.servers(scenario), RequestLog.of(world).requests());
+                simulation.trace(),
+                Judge.servers(scenario),
+                RequestLog.of(world).requests(List.of()));
     }
 
     private boolean checksLists() {

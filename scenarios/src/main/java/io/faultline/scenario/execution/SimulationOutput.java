@@ -6,6 +6,7 @@ import io.faultline.kernel.SimulationException;
 import io.faultline.kernel.Trace;
 import io.faultline.model.cluster.NetworkPartitionState;
 import io.faultline.model.history.RecordedRequests;
+import io.faultline.model.runtime.cpu.CpuUsage;
 import io.faultline.model.runtime.disk.DiskLoss;
 import io.faultline.model.runtime.net.UnreachedAddress;
 import io.faultline.report.program.HangDumps;
@@ -34,6 +35,7 @@ import java.util.TreeMap;
 /// @param requests the requests behind the calls of declared clients
 /// @param unreached the names and addresses that hosts tried and never reached
 /// @param dumps the thread dumps of programs that may hang
+/// @param cpu the real processor time of each program, which varies from run to run
 public record SimulationOutput(
         Trace trace,
         String fingerprint,
@@ -49,7 +51,8 @@ public record SimulationOutput(
         List<DiskLoss> diskLosses,
         RecordedRequests requests,
         List<UnreachedAddress> unreached,
-        HangDumps dumps) {
+        HangDumps dumps,
+        List<CpuUsage> cpu) {
 
     /// An exhausted heap.
     ///
@@ -75,7 +78,8 @@ public record SimulationOutput(
                 List.of(),
                 RecordedRequests.NONE,
                 List.of(),
-                HangDumps.NONE);
+                HangDumps.NONE,
+                List.of());
     }
 
     /// Whether no thread of a program can still be running, so that the JVM can be used again.

@@ -452,7 +452,10 @@ public final class Binder {
         var given = mapping.get(name).filter(_ -> version.has(component));
         var byDefault = version.byDefault(component);
         if (given.isPresent()) {
-            var node = given.get();
+            var node =
+                    component.mayBeScalar() && given.get() instanceof Scalar one
+                            ? new Sequence(one.place(), List.of(one))
+                            : given.get();
             if (component.mayBeUnlimited()
                     && node instanceof Scalar word
                     && word.type() == Yaml.Type.TEXT

@@ -125,6 +125,10 @@ public record Component(
         return path.getLast().isAnnotationPresent(Unlimited.class);
     }
 
+    boolean mayBeScalar() {
+        return path.getLast().isAnnotationPresent(OneOrMore.class);
+    }
+
     /// Whether a file may leave it out although it has no default.
     public boolean mayBeAbsent() {
         var raw = raw(type);

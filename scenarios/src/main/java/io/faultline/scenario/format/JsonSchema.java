@@ -301,7 +301,14 @@ public final class JsonSchema {
         if (!component.description().isEmpty()) {
             property.put("description", component.description());
         }
-        var type = typeOf(component.type());
+        var type =
+                component.mayBeScalar()
+                        ? object(
+                                "anyOf",
+                                List.of(
+                                        typeOf(component.type()),
+                                        typeOf(argument(component.type()))))
+                        : typeOf(component.type());
         property.putAll(
                 component.mayBeUnlimited()
                         ? object("anyOf", List.of(type, object("enum", List.of(Unlimited.WORD))))

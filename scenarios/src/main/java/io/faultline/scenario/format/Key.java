@@ -6,7 +6,8 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/// Names the key of a component that cannot be called like it, since the word belongs to Java.
+/// Names the key of a component that cannot be called like it, since the word belongs to Java or
+/// follows the spelling of Compose.
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)

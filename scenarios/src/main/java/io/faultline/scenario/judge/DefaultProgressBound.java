@@ -9,6 +9,7 @@ import io.faultline.model.fault.Fault;
 import io.faultline.model.fault.Wipe;
 import io.faultline.model.observation.Observed.FaultHealed;
 import io.faultline.model.observation.Observed.FaultTookEffect;
+import io.faultline.report.diagnosis.ProgramHistory;
 import io.faultline.scenario.PlannedFault;
 import io.faultline.scenario.judge.CallSeries.Attempt;
 import io.faultline.scenario.judge.CallSeries.Ending;
@@ -23,8 +24,7 @@ import java.util.Set;
 /// backoff, the system's usual slowness and the after-effects of faults.
 final class DefaultProgressBound {
 
-    /// Covers common session timeouts, elections and the waits of connection pools.
-    static final long BASE = Duration.ofSeconds(30).toNanos();
+    static final long BASE = ProgramHistory.RECOVERY_BOUND.toNanos();
 
     /// Fits into the 30 s that the default phases of declared clients leave after chaos.
     private static final long READ_ONLY = Duration.ofSeconds(25).toNanos();

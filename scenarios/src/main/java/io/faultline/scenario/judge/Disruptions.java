@@ -1,9 +1,6 @@
 package io.faultline.scenario.judge;
 
 import io.faultline.kernel.Trace;
-import io.faultline.model.Kind;
-import io.faultline.model.fault.ConnectionReset;
-import io.faultline.model.fault.Restart;
 import io.faultline.model.observation.Observed.FaultHealed;
 import io.faultline.model.observation.Observed.FaultInjected;
 import io.faultline.model.observation.Observed.NodeCrashed;
@@ -15,6 +12,7 @@ import io.faultline.model.observation.ProgramObserved.PortOpened;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 import io.faultline.report.course.InjectionId;
+import io.faultline.report.diagnosis.HostLifecycles;
 import io.faultline.scenario.SystemUnderTest;
 
 import java.util.ArrayList;
@@ -30,10 +28,6 @@ import java.util.TreeMap;
 /// host is down or paused, or a program is waiting to be started. Liveness is checked only outside
 /// these periods.
 final class Disruptions {
-
-    /// These faults are instantaneous, even if the scenario gives them no end.
-    private static final Set<String> MOMENTARY =
-            Set.of(Kind.name(Restart.class), Kind.name(ConnectionReset.class));
 
     /// A program that exits more often without a new fault is in a crash loop, which excuses
     /// nothing.
@@ -93,7 +87,7 @@ final class Disruptions {
             case FaultInjected fault -> {
                 var strike = InjectionId.of(fault);
                 begin(strike, now);
-                if (MOMENTARY.contains(fault.kind()) && !healed.contains(strike)) {
+                if (HostLifecycles.MOMENTARY.contains(fault.kind()) && !healed.contains(strike)) {
                     finish(strike, now);
                 }
             }

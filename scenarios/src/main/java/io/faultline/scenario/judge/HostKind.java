@@ -23,7 +23,9 @@ import io.faultline.model.observation.ProgramObserved.PortOpened;
 import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.model.observation.ProgramObserved.ProcessCrashed;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
+import io.faultline.model.observation.ProgramObserved.ProgramHealthy;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
+import io.faultline.model.observation.ProgramObserved.ProgramUnhealthy;
 import io.faultline.model.observation.ProgramObserved.SystemCallReturned;
 import io.faultline.model.observation.ProgramObserved.UncaughtException;
 import io.faultline.model.observation.ProgramObserved.UnsupportedFeature;
@@ -58,6 +60,8 @@ enum HostKind {
                     ProgramStarted.class,
                     ProgramExited.class,
                     ProcessCrashed.class,
+                    ProgramHealthy.class,
+                    ProgramUnhealthy.class,
                     Printed.class,
                     AntithesisOutput.class,
                     UnsupportedFeature.class,

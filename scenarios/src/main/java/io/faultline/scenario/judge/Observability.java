@@ -7,6 +7,8 @@ import io.faultline.model.observation.ProgramObserved.AssertionFailed;
 import io.faultline.model.observation.ProgramObserved.ThreadDeadlock;
 import io.faultline.model.observation.ProgramObserved.UncaughtException;
 import io.faultline.model.runtime.crash.Executables;
+import io.faultline.report.diagnosis.Diagnosis;
+import io.faultline.report.diagnosis.History;
 import io.faultline.scenario.Programs;
 import io.faultline.scenario.format.Literal;
 import io.faultline.scenario.program.ProgramSettings;
@@ -29,6 +31,7 @@ final class Observability {
 
     private final Programs programs;
     private final Trace trace;
+    private final History history;
     private final boolean hasActors;
 
     /// By host; looked up, never iterated.
@@ -37,6 +40,7 @@ final class Observability {
     private Observability(Programs programs, FinishedRun run) {
         this.programs = programs;
         trace = run.trace();
+        history = run.history();
         hasActors = !run.scenario().protocol().actors().isEmpty();
         Annotation.in(trace, Executables.class)
                 .forEach(it -> executables.merge(it.entry().actor(), it.value(), Executables::and));
@@ -81,7 +85,12 @@ final class Observability {
             parts.add("the disabled assert statements of " + listed(disabled));
         }
         withoutThreads().ifPresent(hosts -> parts.add("deadlocks and stuck threads in " + hosts));
-        parts.add("the diagnoses of models, such as metastable");
+        Diagnosis.all().stream()
+                .filter(it -> it.appliesToPrograms() && !it.wasChecked(history))
+                .map(Diagnosis::name)
+                .reduce((some, next) -> some + ", " + next)
+                .ifPresent(parts::add);
+        parts.add("the diagnoses that only models have");
         return parts;
     }
 

@@ -1,6 +1,7 @@
 package io.faultline.scenario.judge;
 
 import io.faultline.report.diagnosis.Diagnosis;
+import io.faultline.report.diagnosis.Finding;
 import io.faultline.report.diagnosis.Outage;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckId;
@@ -52,6 +53,10 @@ final class OccurrenceCheck implements Check {
         // An outage is the symptom of whatever else was found, and that names the failure.
         var causes = all.stream().filter(it -> !it.check().equals(NO_OUTAGE)).toList();
         var found = causes.isEmpty() ? all : causes;
+        var suspected = suspected(run);
+        if (found.isEmpty() && !suspected.isEmpty()) {
+            return suspected;
+        }
         return found.isEmpty()
                 ? List.of(
                         new Judgement(
@@ -66,6 +71,22 @@ final class OccurrenceCheck implements Check {
                                                                         "; ", it.notLookedFor()))
                                                 .orElse("")))
                 : found;
+    }
+
+    /// A run of programs that may end in a collapse or a livelock has not shown that nothing is
+    /// wrong.
+    private static List<Judgement> suspected(FinishedRun run) {
+        return run.findings().stream()
+                .filter(it -> run.history().programs().isPresent() && !it.isCertain())
+                .filter(it ->
+                        !run.expect().names(it.diagnosis()) && !run.expect().names(it.label()))
+                .map(Finding::diagnosis)
+                .distinct()
+                .map(name ->
+                        Diagnosis.named(name)
+                                .orElseThrow()
+                                .never(name, run.findings(), run.history()))
+                .toList();
     }
 
     /// A reaction to a failure cannot occur in a run that ends before the failure is detected, so

@@ -101,6 +101,14 @@ public record ProgramCheck(Scenario scenario, Trace trace) {
                                 Concern.COVERAGE,
                                 Answer.INCONCLUSIVE,
                                 programs.lateStart(name, scenario.phases())
+                                        .or(() ->
+                                                programs.whole(name)
+                                                        .dependsOn()
+                                                        .map(it ->
+                                                                "it still waited for "
+                                                                        + String.join(", ", it)
+                                                                        + " (depends_on) at the end"
+                                                                        + " of the run"))
                                         .orElse("its host was down until the end of the run")))
                 .toList();
     }

@@ -38,9 +38,8 @@ public final class RunChecks {
                     run ->
                             run.progress().flatMap(it -> it.judge(run.isComplete())).stream()
                                     .toList(),
-                    run ->
-                            new SevereFindingCheck(run.scenario(), run.measurements())
-                                    .judge(Finding.grave(run.findings(), run.end())),
+                    FailoverCheck::judge,
+                    RunChecks::severeFindings,
                     new CoverageCheck(),
                     run -> SubstituteChecks.of(run.trace()));
 
@@ -58,6 +57,14 @@ public final class RunChecks {
         return new Verdict(decided, notes);
     }
 
+    /// Programs have the progress check instead.
+    private static List<Judgement> severeFindings(FinishedRun run) {
+        return run.history().programs().isPresent()
+                ? List.of()
+                : new SevereFindingCheck(run.scenario(), run.measurements())
+                        .judge(Finding.grave(run.findings(), run.end()));
+    }
+
     private static List<Note> notes(FinishedRun run) {
         var system = run.scenario().system();
         var notes = new ArrayList<>(SubstituteChecks.notes(run.trace(), system));
@@ -67,6 +74,7 @@ public final class RunChecks {
         NativeCodeNote.of(run.trace()).ifPresent(notes::add);
         if (system instanceof Programs programs) {
             notes.addAll(new LaunchNotes(programs, run.trace()).notes());
+            notes.addAll(OrchestrationNotes.of(programs, run));
         }
         ProgramFindings.in(run).forEach(it -> it.note().ifPresent(notes::add));
         var servers = run.clients().ignoredServers();

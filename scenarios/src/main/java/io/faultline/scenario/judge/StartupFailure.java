@@ -7,6 +7,7 @@ import io.faultline.model.observation.ProgramObserved;
 import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
+import io.faultline.model.runtime.health.HealthRestart;
 import io.faultline.report.text.Printable;
 import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckKind;
@@ -66,6 +67,7 @@ public record StartupFailure(Trace.Entry exit, List<String> said) {
         var causes = new ExitCauses();
         var failed = new LinkedHashMap<String, StartupFailure>();
         var running = new HashSet<String>();
+        var unhealthy = HealthRestart.in(trace);
         boolean isBefore = true;
         for (var entry :
                 trace.only(FaultInjected.class, NodeCrashed.class, ProgramObserved.class)) {
@@ -75,6 +77,8 @@ public record StartupFailure(Trace.Entry exit, List<String> said) {
             }
             switch (entry.what()) {
                 case FaultInjected _ -> isBefore = false;
+                case ProgramExited _ when unhealthy.containsKey(entry.index()) ->
+                        running.remove(program);
                 case ProgramStarted _ -> running.add(program);
                 case ProgramExited(var code) when code != 0 -> {
                     running.remove(program);

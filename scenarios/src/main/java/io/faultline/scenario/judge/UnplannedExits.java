@@ -5,12 +5,16 @@ import io.faultline.model.observation.ProgramObserved;
 import io.faultline.model.observation.ProgramObserved.ProcessCrashed;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.model.runtime.RequestedExit;
+import io.faultline.model.runtime.health.HealthRestart;
+import io.faultline.report.diagnosis.FailureChain;
+import io.faultline.report.diagnosis.FutileRecovery;
 import io.faultline.report.text.Printable;
 import io.faultline.scenario.Judge;
 
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /// Finds the exits and fatal signals that no fault asked for. An exit with code 0 counts only for a
@@ -23,12 +27,14 @@ final class UnplannedExits {
     private final FinishedRun run;
     private final ExitCauses causes = new ExitCauses();
     private final Set<Integer> requested;
+    private final Map<Integer, String> unhealthy;
     private final Set<String> servers;
     private final List<ProgramFinding> found = new ArrayList<>();
 
     private UnplannedExits(FinishedRun run) {
         this.run = run;
         requested = RequestedExit.in(run.trace());
+        unhealthy = HealthRestart.in(run.trace());
         servers = Judge.serverNames(run.scenario());
     }
 
@@ -46,6 +52,17 @@ final class UnplannedExits {
     private void read(Trace.Entry entry) {
         if (entry.what() instanceof ProcessCrashed(var executable, var cause)) {
             add(entry, "had a process of %s crash with %s".formatted(executable, cause));
+        } else if (unhealthy.containsKey(entry.index())) {
+            var sentence =
+                    "at %s: %s was stopped by its health check: %s"
+                            .formatted(entry.time(), entry.actor(), unhealthy.get(entry.index()));
+            found.add(
+                    new ProgramFinding(
+                            entry,
+                            List.of(entry.actor(), HealthRestart.class),
+                            sentence,
+                            true,
+                            isDiagnosed(entry)));
         } else if (entry.what() instanceof ProgramExited(int code)
                 && isUnplanned(entry, code)
                 && !followsCrash(entry)) {
@@ -98,8 +115,26 @@ final class UnplannedExits {
                                     cause.error().map(it -> it.split(":", 2)[0])),
                             "at %s: %s %s%s".formatted(entry.time(), entry.actor(), what, detail),
                             true,
-                            cause.crash().isPresent() || isFalseStart));
+                            cause.crash().isPresent() || isFalseStart || isDiagnosed(entry)));
         }
+    }
+
+    /// Whether an exit is part of a restart loop or of a cascade, which then names the failure.
+    private boolean isDiagnosed(Trace.Entry exit) {
+        return run.findings().stream()
+                .filter(it ->
+                        it.isCertain()
+                                && !exit.time().isBefore(it.from())
+                                && !exit.time().isAfter(it.to()))
+                .anyMatch(finding ->
+                        switch (finding.certificate()) {
+                            case FutileRecovery.RestartLoop loop ->
+                                    loop.host().equals(exit.actor());
+                            case FailureChain.Chain chain ->
+                                    chain.failures().stream()
+                                            .anyMatch(it -> it.host().equals(exit.actor()));
+                            default -> false;
+                        });
     }
 
     private static String quoted(String line) {

@@ -2,6 +2,8 @@ package io.faultline.scenario.program;
 
 import io.faultline.model.RecordCopier;
 import io.faultline.model.Setting;
+import io.faultline.model.runtime.cpu.CpuSettings;
+import io.faultline.scenario.format.Key;
 import io.faultline.scenario.format.Literal;
 import io.faultline.scenario.service.ServerSettings;
 import io.faultline.scenario.service.ServiceKind;
@@ -83,7 +85,8 @@ public record ProgramSettings(
                 Optional<Duration> starts,
         @Setting(
                         "the delay before the program is restarted after it exits by itself;"
-                            + " default: no restart, but 1s for a service that is a native server")
+                            + " default: no restart, but 1s for a service that is a native server,"
+                            + " and with healthcheck.restart")
                 Optional<Duration> restartAfter,
         @Setting(
                         "whether to enable the program's assert statements; default:"
@@ -100,7 +103,19 @@ public record ProgramSettings(
         @Setting(
                         "JNI libraries that the program may load besides the built-in ones, each"
                                 + " given as a part of its file name; default: none")
-                Optional<List<String>> nativeLibraries) {
+                Optional<List<String>> nativeLibraries,
+        @Setting(
+                        "its host's processors, and the processor time of its start and its"
+                                + " requests, as faultline calibrate measures them; default:"
+                                + " computation takes no time")
+                Optional<CpuSettings> cpu,
+        @Setting("a periodic check of its health, which can restart it; default: none")
+                Optional<HealthCheckSettings> healthcheck,
+        @Key("depends_on")
+                @Setting(
+                        "the programs that must be healthy, or without a healthcheck have started,"
+                            + " before it first starts; not inherited through like; default: none")
+                Optional<List<String>> dependsOn) {
 
     /// The largest number of replicas.
     static final int MAX_REPLICAS = 250;
@@ -108,6 +123,7 @@ public record ProgramSettings(
     public ProgramSettings {
         libraries = libraries.map(List::copyOf);
         before = before.map(List::copyOf);
+        dependsOn = dependsOn.map(List::copyOf);
         command = command.map(List::copyOf);
         versions = versions.map(all -> Collections.unmodifiableMap(new LinkedHashMap<>(all)));
         jvmOptions = jvmOptions.map(List::copyOf);
@@ -246,6 +262,9 @@ public record ProgramSettings(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -295,8 +314,8 @@ public record ProgramSettings(
         return List.copyOf(versions.orElse(Map.of()).keySet());
     }
 
-    /// Merges these settings over those of another program, as `like` does. `replicas` and `before`
-    /// are not inherited.
+    /// Merges these settings over those of another program, as `like` does. `replicas`, `before`
+    /// and `depends_on` are not inherited.
     public ProgramSettings besides(ProgramSettings other) {
         return new ProgramSettings(
                 other.like,
@@ -320,7 +339,10 @@ public record ProgramSettings(
                 enableAssertions.or(other::enableAssertions),
                 jvmOptions.or(other::jvmOptions),
                 commands.map(own -> with(other.commands.orElse(Map.of()), own)).or(other::commands),
-                nativeLibraries.or(other::nativeLibraries));
+                nativeLibraries.or(other::nativeLibraries),
+                cpu.or(other::cpu),
+                healthcheck.or(other::healthcheck),
+                dependsOn);
     }
 
     private static <V> Map<String, V> with(Map<String, V> some, Map<String, V> more) {

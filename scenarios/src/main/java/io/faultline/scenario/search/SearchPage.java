@@ -1,5 +1,6 @@
 package io.faultline.scenario.search;
 
+import io.faultline.report.AttemptHistogram;
 import io.faultline.report.CampaignHtml;
 import io.faultline.report.CampaignHtml.Banner;
 import io.faultline.report.chart.CoverageCurve;
@@ -9,6 +10,7 @@ import io.faultline.scenario.campaign.BaselineFailure;
 import io.faultline.scenario.campaign.Campaign;
 import io.faultline.scenario.campaign.Coverage;
 import io.faultline.scenario.campaign.RunRecord;
+import io.faultline.scenario.client.Clients;
 import io.faultline.scenario.shrink.ShrinkPage;
 
 import java.nio.file.Files;
@@ -61,6 +63,10 @@ public record SearchPage(SearchReport report, Optional<Path> folder, Optional<St
         unexercised(html);
         found(html);
         new DistributionTables(report.summary()).write(html);
+        AttemptHistogram.writeAll(
+                report.summary().measurements(),
+                report.plan().scenario().clients().map(Clients::timeouts).orElse(Map.of()),
+                html);
         report.guided()
                 .ifPresentOrElse(
                         it -> features(it, html),

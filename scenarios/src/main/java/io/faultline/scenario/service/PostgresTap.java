@@ -4,6 +4,7 @@ import io.faultline.kernel.SimTime;
 import io.faultline.kernel.entity.Kronos;
 import io.faultline.linux.Errno;
 import io.faultline.linux.TcpCalls;
+import io.faultline.model.runtime.wire.PostgresFrames;
 
 import java.nio.BufferUnderflowException;
 

@@ -230,7 +230,7 @@ public record Axis(String path, List<String> values, Optional<Range> range) {
     }
 
     /// The settings of a scenario by their paths, its parameters first.
-    static SequencedMap<String, String> settings(Scenario scenario) {
+    public static SequencedMap<String, String> settings(Scenario scenario) {
         var settings = new LinkedHashMap<String, String>();
         scenario.params().forEach((name, value) -> settings.put(name, value.text()));
         PlanNormalizer.settings(ScenarioWriter.write(scenario)).forEach(settings::putIfAbsent);

@@ -22,10 +22,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Writes tuned values into the text of a hand-written scenario file, preserving its layout and
-/// comments. Replaces scalars at their source positions, and parses the result to verify that it
-/// means the intended scenario.
-final class ScenarioTextEditor {
+/// Writes tuned or calibrated values into the text of a hand-written scenario file, preserving its
+/// layout and comments. Replaces scalars at their source positions, and parses the result to verify
+/// that it means the intended scenario.
+public final class ScenarioTextEditor {
 
     private ScenarioTextEditor() {}
 
@@ -34,7 +34,7 @@ final class ScenarioTextEditor {
     /// @param values by parameter name or setting path
     /// @param scenario the intended result, with all defaults spelled out
     /// @return empty if a value cannot be replaced in place, or if the file depends on other files
-    static Optional<String> of(Source written, Map<String, String> values, String scenario) {
+    public static Optional<String> of(Source written, Map<String, String> values, String scenario) {
         var places = new HashMap<String, Scalar>(); // never iterated
         if (!(YamlReader.read(written.name(), written.text(), new Problems()).orElse(null)
                 instanceof Mapping tree)) {
@@ -55,7 +55,11 @@ final class ScenarioTextEditor {
                                 + ": "
                                 + value.getValue());
             } else {
-                return Optional.empty();
+                var insertion = insertion(tree, name, value.getValue());
+                if (insertion.isEmpty()) {
+                    return Optional.empty();
+                }
+                found.add(insertion.get());
             }
         }
         var edits =
@@ -70,6 +74,27 @@ final class ScenarioTextEditor {
         return edits.flatMap(edit -> replaced(written.text(), edit).stream())
                 .filter(text -> means(text, scenario))
                 .findFirst();
+    }
+
+    /// A replacement for the first key of a mapping that puts a new entry before it.
+    private static Optional<Map.Entry<Scalar, String>> insertion(
+            Mapping tree, String path, String value) {
+        var keys = List.of(path.split("\\."));
+        var parent = Optional.of(tree);
+        for (var key : keys.subList(0, keys.size() - 1)) {
+            parent =
+                    parent.flatMap(it -> it.get(key))
+                            .filter(Mapping.class::isInstance)
+                            .map(Mapping.class::cast);
+        }
+        return parent.flatMap(it -> it.entries().stream().findFirst())
+                .map(Yaml.Entry::key)
+                .map(first -> {
+                    var before = first.place().source().substring(0, first.place().column() - 1);
+                    var separator = before.isBlank() ? "\n" + before : ", ";
+                    return Map.entry(
+                            first, keys.getLast() + ": " + value + separator + first.text());
+                });
     }
 
     /// Replacements for the preset's name that add entries after it, in flow and in block style.

@@ -65,13 +65,15 @@ public final class Tuner implements Planner {
     /// @param confirming the held-out seeds for comparing the winner with the current settings
     /// @param thorough whether pruning is disabled
     /// @param ofPrograms whether the system consists of real programs
+    /// @param derived the timeouts whose values come from measured latencies
     public record Plan(
             ParameterSweep.Plan cells,
             List<TuningGoal> goals,
             List<TuningObjective> costs,
             Seeds confirming,
             boolean thorough,
-            boolean ofPrograms) {
+            boolean ofPrograms,
+            List<TimeoutCandidates> derived) {
 
         public Plan {
             goals = List.copyOf(goals);

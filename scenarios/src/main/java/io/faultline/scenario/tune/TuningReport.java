@@ -8,6 +8,7 @@ import io.faultline.scenario.Source;
 import io.faultline.scenario.campaign.Confidence;
 import io.faultline.scenario.campaign.TextColumns;
 import io.faultline.scenario.compare.ComparedMetric;
+import io.faultline.scenario.compare.Comparison;
 import io.faultline.scenario.compare.MetricChange;
 import io.faultline.scenario.lint.Contradiction;
 import io.faultline.scenario.store.CampaignDirectory;
@@ -296,6 +297,11 @@ public final class TuningReport {
                             Quantity.count(first, "seed"),
                             Quantity.count(further, "fresh seed"));
         }
+        int needed = Comparison.pairsNeeded(proof.differences());
+        if (further < needed) {
+            return "%s looks best, but %s cannot show a significant difference; use --confirm %s or more"
+                    .formatted(best(), Quantity.count(further, "fresh seed"), needed);
+        }
         return proof.price()
                 .map(price ->
                         "%s looks best on the first %s, but regresses (%s) on %s"
@@ -392,6 +398,7 @@ public final class TuningReport {
                     Quantity.count(tuning.trials().size() - tried(), "cell")
                             + " cannot be run: see tune.json");
         }
+        plan.derived().forEach(it -> lines.addAll(it.lines()));
         lintNotes().forEach(lines::add);
         disqualified().forEach(lines::add);
         lines.add("");

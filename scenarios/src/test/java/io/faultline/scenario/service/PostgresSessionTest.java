@@ -7,6 +7,7 @@ import io.faultline.kernel.SimTime;
 import io.faultline.model.history.SqlTransaction;
 import io.faultline.model.history.SqlTransaction.Ending;
 import io.faultline.model.history.SqlTransaction.Statement;
+import io.faultline.model.runtime.wire.PostgresFrames;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -41,7 +41,8 @@ class HoldoutValidationTest {
                         TuningObjective.parseAll(List.of("mistakes"), false),
                         Seeds.from(100, RUNS),
                         false,
-                        false);
+                        false,
+                        List.of());
         return HoldoutValidation.of(today, best, plan);
     }
 

@@ -67,7 +67,8 @@ class TunerTest {
                                 costs,
                                 Seeds.from(100, 2),
                                 thorough,
-                                false),
+                                false,
+                                List.of()),
                         _ -> List.of());
         long runs = 0;
         for (var round = tuning.next(); tuning.fresh().isEmpty(); round = tuning.next()) {

@@ -5,6 +5,8 @@ import io.faultline.linux.Address;
 import io.faultline.model.Bytes;
 import io.faultline.model.World;
 import io.faultline.model.cluster.Node;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.history.AttemptSeries;
 import io.faultline.model.network.Network;
 import io.faultline.model.observation.SocketObserved.AddressChanged;
 
@@ -12,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -34,6 +37,7 @@ public final class NameService {
     private final List<Node> reassigned = new ArrayList<>();
 
     private final AddressLog addresses = new AddressLog(this);
+    private final Map<List<NodeId>, AttemptSeries> attempts = new LinkedHashMap<>();
     private List<Bytes> sizes = List.of();
     private boolean observesConnections;
 
@@ -112,6 +116,16 @@ public final class NameService {
     /// The names and addresses that hosts have tried and never reached.
     public List<UnreachedAddress> unreached() {
         return addresses.unreached(nodes);
+    }
+
+    AttemptSeries attempts(NodeId from, NodeId to) {
+        return attempts.computeIfAbsent(
+                List.of(from, to), _ -> new AttemptSeries(from.name(), to.name()));
+    }
+
+    /// The attempts of each host that has connected to another, in order of the first connection.
+    public List<AttemptSeries> attempts() {
+        return List.copyOf(attempts.values());
     }
 
     /// The stacks of all nodes, in order.

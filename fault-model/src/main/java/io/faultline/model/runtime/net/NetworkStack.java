@@ -14,6 +14,7 @@ import io.faultline.model.Turn;
 import io.faultline.model.cluster.ColocatedEndpoint;
 import io.faultline.model.cluster.Node;
 import io.faultline.model.cluster.NodeId;
+import io.faultline.model.history.AttemptSeries;
 import io.faultline.model.network.Endpoint;
 import io.faultline.model.network.Envelope;
 import io.faultline.model.network.Host;
@@ -29,6 +30,8 @@ import io.faultline.model.observation.SocketObserved.BytesReceived;
 import io.faultline.model.observation.SocketObserved.ConnectionFailed;
 import io.faultline.model.observation.SocketObserved.Failure;
 import io.faultline.model.observation.SystemCallObserved.ConnectionOpened;
+import io.faultline.model.runtime.wire.RequestReader;
+import io.faultline.model.runtime.wire.ServedRequest;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -41,6 +44,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /// The simulated kernel network stack of one node. It implements TCP and UDP sockets for programs
 /// on top of the simulated [Network], with Linux's behaviour and default settings.
@@ -74,6 +78,7 @@ public class NetworkStack implements Endpoint, Sockets {
     private final DnsClient dns = new DnsClient();
     private final NameServer nameServer;
     private int address;
+    private Optional<Consumer<ServedRequest>> requests = Optional.empty();
 
     /// The kernel as a network host: it stays up when the node's processes are killed.
     private static final class OperatingSystem extends ColocatedEndpoint {
@@ -171,6 +176,21 @@ public class NetworkStack implements Endpoint, Sockets {
     @NonEvent
     public UdpCalls udp() {
         return new UdpSocket(this);
+    }
+
+    /// Reports each request that a program reads from a connection that it accepts from now on.
+    @NonEvent
+    public void watchRequests(Consumer<ServedRequest> watcher) {
+        requests = Optional.of(watcher);
+    }
+
+    Optional<RequestReader> requestReader() {
+        return requests.map(RequestReader::of);
+    }
+
+    /// Where the attempts on a connection are recorded; empty if it does not lead to another host.
+    Optional<AttemptSeries> attempts(Flow flow) {
+        return peer(flow).map(peer -> names.attempts(node.id(), peer));
     }
 
     /// The TCP ports on which programs are listening, in ascending order.

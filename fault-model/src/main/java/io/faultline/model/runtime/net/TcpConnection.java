@@ -15,6 +15,8 @@ import io.faultline.model.network.SocketMessage.Course;
 import io.faultline.model.network.SocketMessage.Flag;
 import io.faultline.model.network.SocketMessage.Segment;
 
+import java.util.Optional;
+
 /// The state machine of one end of a simulated TCP connection (RFC 9293): handshake, delayed
 /// acknowledgements, keepalive, close and reset. [TcpSender] and [TcpReceiver] handle the data. The
 /// connection outlives the program's socket until the peer has acknowledged everything.
@@ -64,6 +66,10 @@ final class TcpConnection implements PortTable.Holder {
     private AcceptQueue listener;
     private Runnable changed = () -> {};
     private State state;
+
+    /// Present at the end that has opened a connection to another host.
+    private Optional<AttemptTimer> attempts = Optional.empty();
+
     private boolean isOrphan;
     private boolean endedFirst;
     private int error;
@@ -123,6 +129,7 @@ final class TcpConnection implements PortTable.Holder {
 
     void connect() {
         state = State.CONNECTING;
+        attempts = stack.attempts(flow()).map(AttemptTimer::new);
         sender.open();
     }
 
@@ -235,6 +242,7 @@ final class TcpConnection implements PortTable.Holder {
             converses = true;
         }
         takenInRow = 0;
+        attempts.ifPresent(AttemptTimer::wrote);
         var bytes = new byte[count];
         System.arraycopy(from, offset, bytes, 0, count);
         sender.add(bytes);
@@ -287,6 +295,7 @@ final class TcpConnection implements PortTable.Holder {
     void close(boolean atOnce) {
         changed = () -> {};
         isOrphan = true;
+        attempts.ifPresent(AttemptTimer::closed);
         if (isOver()) {
             return;
         }
@@ -377,6 +386,7 @@ final class TcpConnection implements PortTable.Holder {
             receiver.begin(segment.end());
             if (segment.acknowledges()) {
                 state = State.OPEN;
+                attempts.ifPresent(AttemptTimer::connected);
                 sender.hear(segment.acknowledged(), segment.beyond(), segment.window());
                 acknowledge();
                 changed.run();
@@ -413,6 +423,10 @@ final class TcpConnection implements PortTable.Holder {
                 answerInvalid(); // A probe, or the late duplicate of an acknowledgement.
             }
             return;
+        }
+        if (segment.end() > receiver.next() && segment.sequence() <= receiver.next()) {
+            attempts.ifPresent(
+                    segment.bytes().length > 0 ? AttemptTimer::received : AttemptTimer::failed);
         }
         if (isOrphan && segment.bytes().length > 0 && segment.end() > receiver.next()) {
             reset(); // No program will ever read it.
@@ -465,6 +479,7 @@ final class TcpConnection implements PortTable.Holder {
 
     private void fail(int error) {
         this.error = error;
+        attempts.ifPresent(AttemptTimer::failed);
         if (!isOrphan) {
             stack.observe(this, error);
         }

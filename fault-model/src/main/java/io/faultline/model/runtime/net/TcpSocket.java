@@ -16,7 +16,10 @@ import io.faultline.linux.Address;
 import io.faultline.linux.TcpCalls;
 import io.faultline.linux.TcpInfo;
 import io.faultline.linux.abi.SocketOption;
+import io.faultline.model.runtime.wire.RequestReader;
 
+import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /// A simulated TCP socket, with non-blocking calls that return Linux error numbers. It delegates to
@@ -34,6 +37,10 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
 
     private AcceptQueue listener;
     private TcpConnection connection;
+
+    /// Present if it was accepted by a program.
+    private Optional<RequestReader> requests = Optional.empty();
+
     private boolean hasEnded;
     private boolean readsNoMore;
     private boolean isClosed;
@@ -47,6 +54,7 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
     private TcpSocket(NetworkStack stack, TcpConnection connection) {
         super(connection.options());
         this.stack = stack;
+        requests = stack.requestReader();
         join(connection);
     }
 
@@ -194,7 +202,12 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
             return connection == null ? -ENOTCONN : -EAGAIN;
         }
         if (connection.available() > 0) {
-            return connection.read(to, offset, length);
+            int count = connection.read(to, offset, length);
+            if (count > 0 && requests.isPresent()) {
+                requests.get()
+                        .read(ByteBuffer.wrap(to, offset, count), connection.available() == 0);
+            }
+            return count;
         }
         int error = connection.hasEnded() ? 0 : connection.takeError();
         return error != 0 ? -error : endsReading() ? 0 : -EAGAIN;
@@ -216,6 +229,9 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
             return -error;
         }
         int written = connection.write(from, offset, length);
+        if (written > 0 && requests.isPresent()) {
+            requests.get().wrote(from[offset]);
+        }
         return written == 0 && length > 0 ? -EAGAIN : written;
     }
 

@@ -17,6 +17,7 @@ import java.nio.LongBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /// Makes real Linux system calls from the supervisor's JVM through the foreign function API, and
 /// owns the native buffers for their arguments. Only the thread that created an instance may use
@@ -29,6 +30,8 @@ public final class RealSystem implements AutoCloseable {
 
     private static final int PATH_MAX = 4096;
     private static final int ARGUMENTS = 6;
+    private static final int CPUCLOCK_BITS = 3;
+    private static final int CPUCLOCK_SCHED = 2;
 
     private static final long ERRNO =
             Linker.Option.captureStateLayout()
@@ -123,6 +126,15 @@ public final class RealSystem implements AutoCloseable {
     /// @throws ErrnoException if it fails
     public long checked(SystemCall call, long... arguments) {
         return ErrnoException.check(call(call, arguments));
+    }
+
+    /// The processor time of a process in nanoseconds, as from `clock_getcpuclockid(3)`; 0 if it
+    /// has ended.
+    public long processorTime(int pid) {
+        long clock = ~pid << CPUCLOCK_BITS | CPUCLOCK_SCHED;
+        return frequent(SystemCall.CLOCK_GETTIME, clock, wordsAddress, 0, 0, 0) < 0
+                ? 0
+                : TimeUnit.SECONDS.toNanos(wordLongs.get(0)) + wordLongs.get(1);
     }
 
     /// The address of native memory for the data of one call.

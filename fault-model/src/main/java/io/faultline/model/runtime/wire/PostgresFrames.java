@@ -1,11 +1,11 @@
-package io.faultline.scenario.service;
+package io.faultline.model.runtime.wire;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 
 /// An incremental parser that splits one direction of a TCP stream into the messages of
-/// PostgreSQL's wire protocol. Used by [PostgresTap] to record transactions.
-final class PostgresFrames {
+/// PostgreSQL's wire protocol.
+public final class PostgresFrames {
 
     /// Message bodies are truncated to this many bytes.
     private static final int KEPT = 64 << 10;
@@ -13,7 +13,7 @@ final class PostgresFrames {
     private static final int PROTOCOL = 3;
 
     @FunctionalInterface
-    interface Reader {
+    public interface Reader {
         void read(char type, ByteBuffer body);
     }
 
@@ -36,21 +36,21 @@ final class PostgresFrames {
     }
 
     /// @param negotiates run when the client asks for encryption
-    static PostgresFrames ofClient(Reader reader, Runnable negotiates) {
+    public static PostgresFrames ofClient(Reader reader, Runnable negotiates) {
         return new PostgresFrames(reader, negotiates, true);
     }
 
-    static PostgresFrames ofServer(Reader reader) {
+    public static PostgresFrames ofServer(Reader reader) {
         return new PostgresFrames(reader, () -> {}, false);
     }
 
     /// Skips the next byte, which is the server's response to a request for encryption.
-    void skipByte() {
+    public void skipByte() {
         skipsByte = true;
     }
 
     /// @throws IllegalArgumentException if the bytes are encrypted or malformed
-    void add(byte[] bytes, int offset, int length) {
+    public void add(byte[] bytes, int offset, int length) {
         var rest = ByteBuffer.wrap(bytes, offset, length);
         if (skipsByte && rest.get() != 'N') {
             throw new IllegalArgumentException("the connection is encrypted");

@@ -1,0 +1,160 @@
+package io.faultline.model.runtime.cpu;
+
+import io.faultline.kernel.Timer;
+import io.faultline.model.Turn;
+import io.faultline.model.cluster.Node;
+import io.faultline.model.runtime.wire.ServedRequest;
+
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.Set;
+
+/// The processors on which the threads of one program do the work that its [CpuSettings] declare.
+///
+/// A thread that has read a request owes its cost, and does not continue until that is done. As
+/// under Linux's fair scheduler, all such threads progress at once: each has a whole processor
+/// while there are enough, and an equal share otherwise (processor sharing). Work stands still
+/// while the node is paused, and takes longer while it is slow.
+public final class Processors {
+
+    private final Node host;
+    private final CpuSettings settings;
+    private final Runnable postCompletion;
+    private final CpuProfile profile = new CpuProfile();
+    private final Set<String> matched = new HashSet<>(); // looked up, never iterated
+    private final Queue<Job> jobs =
+            new PriorityQueue<>(Comparator.comparingDouble(Job::end).thenComparing(Job::number));
+
+    /// The processor time that a job would have received if it had always been present.
+    private double progress;
+
+    /// The node's [Node#workDone] when that was last updated.
+    private long updated;
+
+    private long submitted;
+    private Optional<Timer> timer = Optional.empty();
+    private long owed;
+
+    /// 1 if a wake-up has paid the overhead of a slow node, and no request has used it yet; -1 if a
+    /// request waits for such a wake-up.
+    private int paidOverheads;
+
+    /// @param end the [#progress] at which it is complete
+    private record Job(double end, long number, Runnable completed) {}
+
+    /// @param postCompletion posts an event of the program that calls [#complete]
+    public Processors(Node host, CpuSettings settings, Runnable postCompletion) {
+        this.host = host;
+        this.settings = settings;
+        this.postCompletion = postCompletion;
+    }
+
+    /// The program starts, and its first thread owes the cost of that.
+    public void chargeStart() {
+        owed = settings.start().toNanos();
+        profile.start();
+    }
+
+    /// The running thread has read a request.
+    public void charge(ServedRequest request) {
+        var prefix = settings.prefixOf(request);
+        prefix.ifPresent(matched::add);
+        long cost = prefix.map(settings.requests()::get).orElse(settings.request()).toNanos();
+        owed += cost;
+        profile.request(request.kind(), cost);
+        if (host.laboursOverMessages()) {
+            chargeOverhead();
+        }
+    }
+
+    /// A server with a backlog never blocks, so its wake-ups alone would pay one overhead for many
+    /// requests. Any work, however short, ends with another wake-up.
+    private void chargeOverhead() {
+        if (paidOverheads < 0) {
+            host.enqueue(0);
+        } else if (--paidOverheads < 0) {
+            owed = Math.max(owed, 1);
+        }
+    }
+
+    /// A thread pays the overhead of a slow node before it runs.
+    public void overheadPaid() {
+        paidOverheads = Math.min(1, paidOverheads + 1);
+    }
+
+    /// Returns the nanoseconds of work that the running thread owes, and clears them.
+    public long takeOwed() {
+        long nanos = owed;
+        owed = 0;
+        return nanos;
+    }
+
+    /// Does the work of one thread.
+    ///
+    /// @param completed runs in an event of the program
+    /// @return ends the work at once, for a thread that has been killed
+    public Runnable run(long nanos, Runnable completed) {
+        update();
+        var job = new Job(progress + nanos, submitted++, completed);
+        jobs.add(job);
+        schedule();
+        return () -> {
+            update();
+            if (jobs.remove(job)) {
+                jobs.add(new Job(progress, job.number, completed));
+                schedule();
+            }
+        };
+    }
+
+    /// Resumes the threads whose work is done.
+    public void complete() {
+        update();
+        while (!jobs.isEmpty() && jobs.peek().end < progress + 1) {
+            jobs.remove().completed.run();
+        }
+        schedule();
+    }
+
+    /// The program has ended, and its work with it.
+    public void clear() {
+        jobs.clear();
+        owed = 0;
+        schedule();
+    }
+
+    private double share() {
+        return Math.min(1, (double) settings.cores() / Math.max(1, jobs.size()));
+    }
+
+    private void update() {
+        long now = host.workDone();
+        progress = jobs.isEmpty() ? 0 : progress + (now - updated) * share();
+        updated = now;
+    }
+
+    private void schedule() {
+        timer.ifPresent(Timer::cancel);
+        timer =
+                Optional.ofNullable(jobs.peek())
+                        .map(next -> (long) Math.ceil(Math.max(0, next.end - progress) / share()))
+                        .map(nanos ->
+                                host.compute(nanos, Turn.DELIVERY.ofNobody(), postCompletion));
+    }
+
+    /// Records the real processor time of a step, which has no effect on the run.
+    public void measured(long nanos) {
+        profile.add(nanos);
+    }
+
+    public CpuUsage usage() {
+        return new CpuUsage(
+                host.id().name(),
+                profile.startTime(),
+                profile.kinds(),
+                settings.requests().keySet().stream().filter(it -> !matched.contains(it)).toList());
+    }
+}

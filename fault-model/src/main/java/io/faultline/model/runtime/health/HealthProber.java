@@ -1,0 +1,202 @@
+package io.faultline.model.runtime.health;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.entity.Entity;
+import io.faultline.kernel.entity.Event;
+import io.faultline.kernel.entity.Kronos;
+import io.faultline.kernel.entity.NonEvent;
+import io.faultline.kernel.random.RandomStream;
+import io.faultline.linux.Sockets;
+import io.faultline.model.Backoff;
+import io.faultline.model.Turn;
+import io.faultline.model.observation.ProgramObserved.ProgramHealthy;
+import io.faultline.model.observation.ProgramObserved.ProgramUnhealthy;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntConsumer;
+
+/// Runs the [HealthCheck] of one host. Like an orchestrator, it keeps running while the program is
+/// paused, so a long pause fails the check.
+@Entity
+public class HealthProber {
+
+    /// A program that has run for this long restarts with the first delay again, as in Kubernetes.
+    private static final long BACKOFF_RESET = Duration.ofMinutes(10).toNanos();
+
+    private final String host;
+    private final HealthCheck check;
+    private final Sockets network;
+    private final Target target;
+    private final RandomStream jitter;
+    private State state = State.STOPPED;
+    private long started;
+    private int failures;
+    private int restarts;
+
+    /// The number of the probe that runs or is due. Events of earlier ones are ignored.
+    private int probe;
+
+    private Optional<HttpProbe> request = Optional.empty();
+    private Optional<Runnable> killCommand = Optional.empty();
+
+    private enum State {
+        STOPPED,
+        STARTING,
+        HEALTHY,
+        UNHEALTHY
+    }
+
+    /// The program that is probed.
+    public interface Target {
+
+        /// Runs a command beside the program.
+        ///
+        /// @param exited receives its exit code
+        /// @return kills the command
+        Runnable execute(List<String> command, IntConsumer exited);
+
+        void becameHealthy();
+
+        /// Stops the program, and starts it again after a delay.
+        void restart(String reason, Duration delay);
+    }
+
+    public HealthProber(String host, HealthCheck check, Sockets network, Target target) {
+        this.host = host;
+        this.check = check;
+        this.network = network;
+        this.target = target;
+        jitter = Kronos.random("health/" + host);
+    }
+
+    @NonEvent
+    public boolean isHealthy() {
+        return state == State.HEALTHY;
+    }
+
+    /// The program has started.
+    @NonEvent
+    public void start() {
+        state = State.STARTING;
+        started = Kronos.currentTime();
+        failures = 0;
+        scheduleProbe();
+    }
+
+    /// The program has ended.
+    @NonEvent
+    public void stop() {
+        state = State.STOPPED;
+        probe++;
+        abandonProbe();
+    }
+
+    @NonEvent
+    private boolean isInStartPeriod() {
+        return state == State.STARTING
+                && Kronos.currentTime() - started < check.startPeriod().toNanos();
+    }
+
+    @NonEvent
+    private void scheduleProbe() {
+        int number = ++probe;
+        var delay = isInStartPeriod() ? check.startInterval() : check.interval();
+        Kronos.after(delay.toNanos(), Turn.TIMER.ofNobody(), () -> this.beginProbe(number));
+    }
+
+    @NonEvent
+    private void abandonProbe() {
+        request.ifPresent(HttpProbe::close);
+        request = Optional.empty();
+        killCommand.ifPresent(Runnable::run);
+        killCommand = Optional.empty();
+    }
+
+    @Event
+    void beginProbe(int number) {
+        if (number != probe) {
+            return;
+        }
+        abandonProbe();
+        switch (check.probe()) {
+            case HealthCheck.Http http ->
+                    request =
+                            Optional.of(
+                                    new HttpProbe(
+                                            network,
+                                            http,
+                                            () -> this.advance(),
+                                            failure -> this.endProbe(number, failure)));
+            case HealthCheck.Command(var arguments) ->
+                    killCommand =
+                            Optional.of(
+                                    target.execute(
+                                            arguments,
+                                            code -> this.endProbe(number, failure(code))));
+        }
+        Kronos.after(check.timeout().toNanos(), Turn.TIMER.ofNobody(), () -> this.timeOut(number));
+    }
+
+    private static Optional<String> failure(int code) {
+        return switch (code) {
+            case 0 -> Optional.empty();
+            case 127 -> Optional.of("its command was not found (exit code 127)");
+            default -> Optional.of("its command exited with code " + code);
+        };
+    }
+
+    @Event
+    void advance() {
+        request.ifPresent(HttpProbe::advance);
+    }
+
+    @Event
+    void timeOut(int number) {
+        if (number == probe) {
+            abandonProbe();
+            fail("no result within " + SimTime.format(check.timeout().toNanos()));
+        }
+    }
+
+    @Event
+    void endProbe(int number, Optional<String> failure) {
+        if (number == probe) {
+            killCommand = Optional.empty();
+            failure.ifPresentOrElse(this::fail, this::pass);
+        }
+    }
+
+    @NonEvent
+    private void pass() {
+        failures = 0;
+        if (state != State.HEALTHY) {
+            state = State.HEALTHY;
+            Kronos.observe(new ProgramHealthy());
+            target.becameHealthy();
+        }
+        scheduleProbe();
+    }
+
+    @NonEvent
+    private void fail(String reason) {
+        if (!isInStartPeriod() && ++failures == check.retries()) {
+            state = State.UNHEALTHY;
+            Kronos.observe(new ProgramUnhealthy(reason));
+            check.restart().ifPresent(backoff -> restart(reason, backoff));
+        }
+        scheduleProbe();
+    }
+
+    @NonEvent
+    private void restart(String reason, Backoff backoff) {
+        restarts = Kronos.currentTime() - started < BACKOFF_RESET ? restarts + 1 : 1;
+        target.restart(reason, backoff.jitter().vary(backoff.after(restarts), jitter));
+    }
+
+    @Override
+    public String toString() {
+        return host;
+    }
+}

@@ -1,0 +1,72 @@
+package io.faultline.model.runtime.wire;
+
+/// A request that a server has read, as far as its protocol is known.
+///
+/// @param text its beginning: the method and target of HTTP, an SQL statement, or the words of a
+///   Redis command; empty for any other protocol
+/// @param kind the prefix of the text that requests with other arguments share
+public record ServedRequest(String text, String kind) {
+
+    static final ServedRequest UNKNOWN = new ServedRequest("", "");
+
+    /// How many bytes of a request are kept.
+    static final int LONGEST = 512;
+
+    private static final int LONGEST_KIND = 60;
+
+    /// Its kind ends before the query, or before the first segment with a digit.
+    static ServedRequest http(String method, String target) {
+        int end = 0;
+        while (end < target.length() && target.charAt(end) != '?') {
+            if (Character.isDigit(target.charAt(end)) && !isVersion(target, end)) {
+                end = target.lastIndexOf('/', end) + 1;
+                break;
+            }
+            end++;
+        }
+        return of(method + " " + target, method.length() + 1 + end);
+    }
+
+    /// As in `/v1/orders`.
+    private static boolean isVersion(String target, int digit) {
+        return target.startsWith("/v", digit - 2) && target.startsWith("/", digit + 1);
+    }
+
+    /// Its kind ends before the first literal.
+    static ServedRequest sql(String statement) {
+        var text = String.join(" ", statement.strip().split("\\s+"));
+        int end = 0;
+        while (end < text.length() && !beginsLiteral(text, end)) {
+            end++;
+        }
+        return of(text, end);
+    }
+
+    private static boolean beginsLiteral(String text, int index) {
+        char first = text.charAt(index);
+        return first == '\''
+                || Character.isDigit(first)
+                        && index > 0
+                        && !Character.isJavaIdentifierPart(text.charAt(index - 1));
+    }
+
+    /// Its kind is the name of the command.
+    static ServedRequest command(String words) {
+        int space = words.indexOf(' ');
+        return of(words, space < 0 ? words.length() : space);
+    }
+
+    private static ServedRequest of(String text, int kindLength) {
+        return new ServedRequest(
+                text, text.substring(0, Math.min(kindLength, LONGEST_KIND)).strip());
+    }
+
+    /// How many characters a prefix covers, whatever their case; -1 if it does not match. A prefix
+    /// that is a path matches any HTTP method.
+    public int match(String prefix) {
+        int from = prefix.startsWith("/") ? text.indexOf(' ') + 1 : 0;
+        return text.regionMatches(true, from, prefix, 0, prefix.length())
+                ? from + prefix.length()
+                : -1;
+    }
+}

@@ -1,0 +1,118 @@
+package io.faultline.model.runtime.wire;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The requests of a connection are found wherever the server's reads divide its bytes.
+class RequestReaderTest {
+
+    private final List<ServedRequest> requests = new ArrayList<>();
+    private final RequestReader reader = RequestReader.of(requests::add);
+
+    private void read(String bytes, int chunk) {
+        var all = bytes.getBytes(StandardCharsets.ISO_8859_1);
+        for (int from = 0; from < all.length; from += chunk) {
+            int length = Math.min(chunk, all.length - from);
+            reader.read(ByteBuffer.wrap(all, from, length), from + length == all.length);
+        }
+    }
+
+    private static String postgres(char type, String body) {
+        return type + "\0\0\0" + (char) (body.length() + 4) + body;
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4, 4096})
+    void anHttpRequestLastsUntilTheResponse(int chunk) {
+        read("POST /v1/orders/17?x=1 HTTP/1.1\r\nHost: a\r\n\r\n", chunk);
+        read("the body", chunk);
+        reader.wrote((byte) 'H');
+        read("GET /health?deep HTTP/1.1\r\n\r\n", chunk);
+
+        assertThat(requests)
+                .containsExactly(
+                        new ServedRequest("POST /v1/orders/17?x=1", "POST /v1/orders/"),
+                        new ServedRequest("GET /health?deep", "GET /health"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4, 4096})
+    void eachPipelinedRedisCommandIsARequest(int chunk) {
+        read("*2\r\n$3\r\nGET\r\n$4\r\n*1\r\n\r\n*2\r\n$4\r\nKEYS\r\n$1\r\n*\r\nPING\r\n", chunk);
+
+        assertThat(requests).extracting(ServedRequest::kind).containsExactly("GET", "KEYS", "PING");
+        assertThat(requests.get(1).text()).isEqualTo("KEYS *");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4, 4096})
+    void aPreparedStatementOfPostgresKeepsItsText(int chunk) {
+        read("\0\0\0\10\4\322\26/", chunk);
+        reader.wrote((byte) 'N');
+        read("\0\0\0\11\0\3\0\0\0", chunk);
+        read(
+                postgres('P', "s\0select a1\n  from t where b = $1\0")
+                        + postgres('B', "\0s\0")
+                        + postgres('B', "\0s\0"),
+                chunk);
+        read(postgres('Q', "delete from t where b = 'x'\0"), chunk);
+
+        assertThat(requests)
+                .extracting(ServedRequest::kind)
+                .containsExactly(
+                        "select a1 from t where b = $1",
+                        "select a1 from t where b = $1",
+                        "delete from t where b =");
+    }
+
+    @Test
+    void anEncryptedConnectionHasOneRequestForEachTurn() {
+        read("\0\0\0\10\4\322\26/", 8);
+        for (int i = 0; i < 2; i++) {
+            reader.wrote((byte) 'S');
+            read("\27\3\3\177\377 secret", 5);
+        }
+
+        assertThat(requests).containsExactly(ServedRequest.UNKNOWN, ServedRequest.UNKNOWN);
+    }
+
+    @Test
+    void aQueryOfMySqlIsReadAfterItsHeader() {
+        reader.wrote((byte) 1);
+        read("\11\0\0\0\3select 1", 4);
+
+        assertThat(requests).containsExactly(new ServedRequest("select 1", "select"));
+    }
+
+    @Test
+    void eachStreamOfHttp2IsOneRequest() {
+        var headers = "\0\0\2\1\4\0\0\0%sxx";
+        read(
+                "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0"
+                        + headers.formatted("\1")
+                        + headers.formatted("\3")
+                        + headers.formatted("\1"),
+                7);
+
+        assertThat(requests).hasSize(2);
+    }
+
+    @Test
+    void aPathMatchesAnyMethodAndCaseDoesNotMatter() {
+        var request = ServedRequest.http("POST", "/orders/7");
+
+        assertThat(
+                        Stream.of("/orders", "post /orders", "POST", "GET", "/order/")
+                                .map(request::match))
+                .containsExactly(12, 12, 4, -1, -1);
+    }
+}

@@ -1,0 +1,324 @@
+package io.faultline.report.diagnosis;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Trace;
+import io.faultline.model.Kind;
+import io.faultline.model.history.AttemptSeries.Attempt;
+import io.faultline.model.history.AttemptSeries.Outcome;
+import io.faultline.model.observation.Observed.FaultInjected;
+import io.faultline.report.diagnosis.Certificate.Fact;
+import io.faultline.report.diagnosis.HostLifecycles.Ending;
+import io.faultline.report.diagnosis.HostLifecycles.FaultPeriod;
+import io.faultline.report.diagnosis.ProgramHistory.TimedRequest;
+import io.faultline.report.text.Quantity;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/// Finds a [Cascade] among programs: hosts that no fault has hit fail one after the other.
+///
+/// A host fails if it exits by itself, if its health check stops it, or if it stops responding
+/// although it waits for no other host. One that only waits for a failed dependency has not failed,
+/// and neither has a member of a cluster that waits for its peers.
+public final class FailureChain {
+
+    /// So many consecutive attempts must time out before a host counts as unresponsive.
+    private static final int LEAST_TIMEOUTS = 5;
+
+    /// A failure this long after the previous one is unrelated to it.
+    private static final long RELATED = Duration.ofSeconds(60).toNanos();
+
+    /// For this long after a fault of the network, it may still be the cause of a failure.
+    private static final long AFTERMATH = Duration.ofSeconds(2).toNanos();
+
+    private static final int LISTED = 6;
+
+    private final ProgramHistory run;
+
+    /// How a host failed.
+    public enum Symptom {
+        EXIT("exited"),
+        HEALTH_CHECK("was stopped by its health check"),
+        TIMEOUTS("stopped responding");
+
+        private final String predicate;
+
+        Symptom(String predicate) {
+            this.predicate = predicate;
+        }
+    }
+
+    /// The first failure of a host in a cascade.
+    ///
+    /// @param entry the trace index of its exit, or the last before its first attempt timed out
+    /// @param to when it responded again; the same as `from` after an exit
+    public record HostFailure(String host, Symptom symptom, int entry, SimTime from, SimTime to) {
+
+        @Override
+        public String toString() {
+            return host + " " + symptom.predicate;
+        }
+    }
+
+    /// Failures in order of time, each after the previous one.
+    ///
+    /// @param fault the trace index of the last fault before them
+    public record Chain(Optional<Integer> fault, List<HostFailure> failures)
+            implements Certificate {
+
+        @Override
+        public boolean verify(Trace trace) {
+            var hosts = new HostLifecycles(trace);
+            return fault.stream().allMatch(it -> trace.get(it).what() instanceof FaultInjected)
+                    && failures.stream()
+                            .allMatch(it ->
+                                    !wasHit(hosts, it.host, it.from.nanos()) && isShown(it, hosts));
+        }
+
+        private static boolean isShown(HostFailure failure, HostLifecycles hosts) {
+            return failure.symptom == Symptom.TIMEOUTS
+                    ? hosts.isUp(failure.host, failure.from.nanos())
+                    : hosts.lives(failure.host).stream()
+                            .anyMatch(it ->
+                                    it.exit() == failure.entry && it.ending() != Ending.FAULT);
+        }
+
+        @Override
+        public List<Fact> facts() {
+            var facts = new ArrayList<Fact>();
+            fault.ifPresent(it -> facts.add(new Fact(it, "the trigger")));
+            for (int i = 0; i < failures.size(); i++) {
+                var failure = failures.get(i);
+                facts.add(
+                        new Fact(
+                                failure.entry,
+                                failure + (i == 0 ? "" : ", after " + failures.get(i - 1).host)));
+            }
+            return facts;
+        }
+    }
+
+    FailureChain(ProgramHistory run) {
+        this.run = run;
+    }
+
+    private static boolean wasHit(HostLifecycles hosts, String host, long until) {
+        return hosts.faults().stream()
+                        .anyMatch(it -> it.from() <= until && it.hosts().contains(host))
+                || hosts.lives(host).stream()
+                        .anyMatch(it -> it.ending() == Ending.FAULT && it.to() <= until);
+    }
+
+    ProgramDiagnosis diagnose() {
+        var servers = run.hosts().hosts().stream().filter(it -> !run.isClient(it)).toList();
+        if (servers.size() < 2) {
+            return ProgramDiagnosis.unchecked("fewer than two hosts run servers");
+        }
+        // Until then, programs may exit because their dependencies are still starting.
+        long start =
+                LongStream.concat(
+                                run.calls().stream()
+                                        .filter(TimedRequest::isSuccess)
+                                        .mapToLong(TimedRequest::to),
+                                run.hosts().faults().stream().mapToLong(FaultPeriod::from))
+                        .min()
+                        .orElse(Long.MAX_VALUE);
+        if (start == Long.MAX_VALUE) {
+            return ProgramDiagnosis.unchecked("there was no fault and no successful call");
+        }
+        var failures =
+                servers.stream()
+                        .flatMap(it -> Stream.concat(exits(it), stalls(it)))
+                        .filter(it ->
+                                it.from.nanos() >= start
+                                        && !wasHit(run.hosts(), it.host, it.from.nanos()))
+                        .filter(it -> !isDuringNetworkFault(it.from.nanos()))
+                        .sorted(Comparator.comparing(HostFailure::from))
+                        .toList();
+        return new ProgramDiagnosis(
+                chains(failures).stream().flatMap(it -> finding(it).stream()).toList(),
+                run.hosts().faults().stream().anyMatch(FailureChain::isOfNetwork)
+                        ? DiagnosisScope.only("while no fault of the network was active")
+                        : DiagnosisScope.EVERYWHERE);
+    }
+
+    private static boolean isOfNetwork(FaultPeriod fault) {
+        return fault.hosts().isEmpty() && fault.to() > fault.from()
+                || fault.kind().equals(Kind.name(io.faultline.model.fault.Flapping.class));
+    }
+
+    private boolean isDuringNetworkFault(long time) {
+        return run.hosts().faults().stream()
+                .anyMatch(it -> isOfNetwork(it) && it.from() <= time && time - AFTERMATH < it.to());
+    }
+
+    private Stream<HostFailure> exits(String host) {
+        return run.hosts().lives(host).stream()
+                .filter(run::hasFailed)
+                .map(it ->
+                        new HostFailure(
+                                host,
+                                it.ending() == Ending.UNHEALTHY
+                                        ? Symptom.HEALTH_CHECK
+                                        : Symptom.EXIT,
+                                it.exit(),
+                                new SimTime(it.to()),
+                                new SimTime(it.to())));
+    }
+
+    /// The periods in which all attempts to a host timed out. Only a replica can have taken over
+    /// the load of another host.
+    private Stream<HostFailure> stalls(String host) {
+        var replicas =
+                run.setup().groups().stream()
+                        .filter(it -> it.contains(host) && !run.isCluster(it))
+                        .flatMap(List::stream)
+                        .filter(it -> !it.equals(host))
+                        .toList();
+        if (replicas.isEmpty()) {
+            return Stream.empty();
+        }
+        var sequences = new ArrayList<List<Attempt>>(List.of(new ArrayList<>()));
+        for (var attempt : run.attempts(it -> it.series().to().equals(host))) {
+            if (attempt.outcome() == Outcome.ABANDONED) {
+                sequences.getLast().add(attempt);
+            } else if (attempt.outcome() == Outcome.ANSWERED && !sequences.getLast().isEmpty()) {
+                sequences.add(new ArrayList<>());
+            }
+        }
+        var outgoing = run.attempts(it -> it.series().from().equals(host));
+        return sequences.stream()
+                .filter(it ->
+                        it.size() >= LEAST_TIMEOUTS
+                                && it.getLast().ended() - it.getFirst().ended() >= run.slo())
+                .filter(it ->
+                        hasLostOne(replicas, it.getLast().sent(), it.getFirst().sent() - RELATED))
+                .filter(it -> isOwnStall(host, it, outgoing))
+                .map(it ->
+                        new HostFailure(
+                                host,
+                                Symptom.TIMEOUTS,
+                                run.entryAt(it.getFirst().ended()),
+                                new SimTime(it.getFirst().ended()),
+                                new SimTime(it.getLast().ended())));
+    }
+
+    /// Replicas that stall without the loss of one have a common cause, such as a peak of load.
+    private boolean hasLostOne(List<String> replicas, long until, long since) {
+        return run.hosts().faults().stream()
+                        .anyMatch(it ->
+                                it.from() <= until
+                                        && it.to() >= since
+                                        && !Collections.disjoint(it.hosts(), replicas))
+                || replicas.stream()
+                        .flatMap(it -> run.hosts().lives(it).stream())
+                        .anyMatch(it -> since <= it.to() && it.to() <= until);
+    }
+
+    /// Whether a host ran, and its own attempts were answered quickly.
+    private boolean isOwnStall(String host, List<Attempt> timeouts, List<Attempt> outgoing) {
+        var first = timeouts.getFirst();
+        return run.hosts().isUp(host, first.ended())
+                && timeouts.stream().noneMatch(it -> isDuringNetworkFault(it.sent()))
+                && outgoing.stream()
+                        .filter(it ->
+                                it.sent() <= timeouts.getLast().ended()
+                                        && it.ended() >= first.sent())
+                        .allMatch(it ->
+                                it.outcome() != Outcome.FAILED
+                                        && it.latency() < first.latency() / 2)
+                && timeouts.stream().anyMatch(it -> !isCallerHit(it));
+    }
+
+    /// A caller that a fault has paused or killed also abandons its attempts.
+    private boolean isCallerHit(Attempt attempt) {
+        return attempt.lateResponse().isEmpty()
+                && run.hosts().faults().stream()
+                        .anyMatch(it ->
+                                it.from() <= attempt.ended()
+                                        && attempt.sent() <= it.to()
+                                        && it.hosts().stream().anyMatch(run::isClient));
+    }
+
+    private static List<List<HostFailure>> chains(List<HostFailure> failures) {
+        var chains = new ArrayList<List<HostFailure>>();
+        long last = -RELATED;
+        for (var failure : failures) {
+            if (failure.from.nanos() - last >= RELATED) {
+                chains.add(new ArrayList<>());
+            }
+            chains.getLast().add(failure);
+            last = Math.max(last, failure.to.nanos());
+        }
+        return chains;
+    }
+
+    private Optional<Finding> finding(List<HostFailure> all) {
+        var byHost = new LinkedHashMap<String, HostFailure>();
+        all.forEach(it -> byHost.putIfAbsent(it.host, it));
+        var firsts = List.copyOf(byHost.values());
+        var first = firsts.getFirst();
+        var trigger =
+                run.hosts().faults().reversed().stream()
+                        .filter(it ->
+                                it.from() <= first.from.nanos()
+                                        && first.from.nanos() - RELATED < it.to())
+                        .findFirst();
+        if (firsts.size() < 2 && trigger.filter(it -> isLastReplica(first, it)).isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new Finding(
+                        new Cascade().name(),
+                        first.from,
+                        all.stream()
+                                .map(HostFailure::to)
+                                .max(Comparator.naturalOrder())
+                                .orElseThrow(),
+                        first.entry,
+                        "%s%s that no fault had hit failed: %s%s"
+                                .formatted(
+                                        trigger.map(it ->
+                                                        "after the "
+                                                                + it.kind()
+                                                                + (it.hosts().isEmpty()
+                                                                        ? ""
+                                                                        : " of "
+                                                                                + String.join(
+                                                                                        ", ",
+                                                                                        it.hosts()))
+                                                                + ", ")
+                                                .orElse(""),
+                                        Quantity.count(firsts.size(), "host"),
+                                        firsts.stream()
+                                                .limit(LISTED)
+                                                .map(it ->
+                                                        it
+                                                                + " at "
+                                                                + ProgramHistory.instant(
+                                                                        it.from.nanos()))
+                                                .collect(Collectors.joining(", then ")),
+                                        firsts.size() > LISTED ? ", and so on" : ""),
+                        new Chain(trigger.map(FaultPeriod::entry), firsts)));
+    }
+
+    /// Whether the only replica that a fault has spared fails under the load of the others.
+    private boolean isLastReplica(HostFailure failure, FaultPeriod fault) {
+        return failure.symptom != Symptom.EXIT
+                && run.setup().groups().stream()
+                        .filter(it -> it.contains(failure.host))
+                        .anyMatch(group ->
+                                group.stream()
+                                        .allMatch(it ->
+                                                it.equals(failure.host)
+                                                        || fault.hosts().contains(it)));
+    }
+}

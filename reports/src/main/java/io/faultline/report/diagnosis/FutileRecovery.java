@@ -1,0 +1,236 @@
+package io.faultline.report.diagnosis;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Trace;
+import io.faultline.model.RegexLiteral;
+import io.faultline.model.fault.RoleRule;
+import io.faultline.model.observation.ProgramObserved.PortOpened;
+import io.faultline.model.observation.ProgramObserved.Printed;
+import io.faultline.model.observation.ProgramObserved.ProgramExited;
+import io.faultline.report.diagnosis.Finding.Certainty;
+import io.faultline.report.diagnosis.HostLifecycles.Ending;
+import io.faultline.report.diagnosis.HostLifecycles.Life;
+import io.faultline.report.diagnosis.ProgramHistory.TimedRequest;
+import io.faultline.report.invariant.history.ClientHistory;
+import io.faultline.report.text.Quantity;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+/// Finds a [RecoveryLivelock] of programs: from the last fault until the end of the run, a program
+/// keeps restarting, or a role such as leader keeps changing hands, without progress.
+public final class FutileRecovery {
+
+    private static final int LEAST_RESTARTS = 3;
+    private static final int LEAST_ELECTIONS = 5;
+
+    /// A start has succeeded if the program is ready and runs for this long, as in Docker.
+    private static final long SUCCESSFUL_START = Duration.ofSeconds(10).toNanos();
+
+    /// A shorter loop may only be waiting for a dependency to start.
+    private static final long SHORTEST = Duration.ofSeconds(20).toNanos();
+
+    private final ProgramHistory run;
+
+    /// Consecutive exits of one program.
+    ///
+    /// @param exits their trace indices
+    public record RestartLoop(String host, List<Integer> exits) implements Certificate {
+
+        @Override
+        public boolean verify(Trace trace) {
+            var all =
+                    new HostLifecycles(trace)
+                            .lives(host).stream().map(Life::exit).filter(it -> it >= 0).toList();
+            return exits.size() >= LEAST_RESTARTS
+                    && exits.size() <= all.size()
+                    && all.subList(all.size() - exits.size(), all.size()).equals(exits)
+                    && exits.stream().allMatch(it -> trace.get(it).what() instanceof ProgramExited);
+        }
+
+        @Override
+        public List<Fact> facts() {
+            return exits.stream().map(it -> new Fact(it, host + " exits")).toList();
+        }
+    }
+
+    /// The times at which hosts took a role while no write succeeded.
+    ///
+    /// @param takeovers their trace indices
+    public record ElectionLoop(String role, List<Integer> takeovers) implements Certificate {
+
+        @Override
+        public boolean verify(Trace trace) {
+            return takeovers.size() >= LEAST_ELECTIONS
+                    && takeovers.stream()
+                            .map(trace::get)
+                            .allMatch(it ->
+                                    it.what() instanceof Printed || it.what() instanceof PortOpened)
+                    && ProgramHistory.timed(ClientHistory.of(trace), trace, Long.MAX_VALUE).stream()
+                            .noneMatch(it ->
+                                    it.writes()
+                                            && it.isSuccess()
+                                            && it.entry() > takeovers.getFirst());
+        }
+
+        @Override
+        public List<Fact> facts() {
+            return takeovers.stream()
+                    .map(it -> new Fact(it, "a host takes the role " + role))
+                    .toList();
+        }
+    }
+
+    FutileRecovery(ProgramHistory run) {
+        this.run = run;
+    }
+
+    ProgramDiagnosis diagnose() {
+        var faultsEnd = run.hosts().faultsEnd();
+        if (faultsEnd.isEmpty()) {
+            return new ProgramDiagnosis(List.of(), ProgramHistory.FAULT_LASTS);
+        }
+        long from = faultsEnd.getAsLong();
+        var restarts =
+                run.hosts().hosts().stream()
+                        .filter(it -> !run.isClient(it))
+                        .flatMap(it -> restartLoop(it, from).stream());
+        var elections =
+                run.setup().roles().stream()
+                        .flatMap(it -> it.rules().entrySet().stream())
+                        .flatMap(it -> electionLoop(it.getKey(), it.getValue(), from).stream());
+        return new ProgramDiagnosis(
+                Stream.concat(restarts, elections)
+                        .sorted(Comparator.comparing(Finding::from))
+                        .toList(),
+                DiagnosisScope.only(
+                        (run.setup().roles().isPresent() ? "restarts and roles" : "restarts")
+                                + (from == 0
+                                        ? ""
+                                        : " from the end of the last fault at "
+                                                + new SimTime(from))));
+    }
+
+    private Optional<Finding> restartLoop(String host, long from) {
+        var lives = run.hosts().lives(host);
+        var last = lives.getLast();
+        var loop =
+                lives.reversed().stream()
+                        .skip(last.ending() == Ending.RUNNING ? 1 : 0)
+                        .takeWhile(it -> run.hasFailed(it) && it.to() >= from && !hasSucceeded(it))
+                        .toList()
+                        .reversed();
+        if (loop.size() < LEAST_RESTARTS
+                || last.ending() == Ending.RUNNING && hasEscaped(last, loop)) {
+            return Optional.empty();
+        }
+        long began = Math.max(from, loop.getFirst().from());
+        boolean isCertain = run.end() - began >= SHORTEST;
+        return Optional.of(
+                RecoveryLivelock.spinning(
+                        isCertain ? Certainty.FOUND : Certainty.SUSPECTED,
+                        new SimTime(began),
+                        new SimTime(run.end()),
+                        loop.getFirst().exit(),
+                        "%s %s %s in a row %s%s"
+                                .formatted(
+                                        host,
+                                        loop.getLast().ending() == Ending.UNHEALTHY
+                                                ? "was stopped by its health check"
+                                                : "exited",
+                                        Quantity.count(loop.size(), "time"),
+                                        symptom(loop),
+                                        isCertain
+                                                ? ""
+                                                : "; lengthen phases.quiet to see whether it"
+                                                        + " recovers"),
+                        new RestartLoop(host, loop.stream().map(Life::exit).toList())));
+    }
+
+    private String symptom(List<Life> loop) {
+        var host = loop.getFirst().host();
+        if (run.hosts().hasListened(host) && loop.stream().noneMatch(Life::hasListened)) {
+            return "without listening on a port again";
+        }
+        return run.setup().healthChecked().contains(host) && loop.stream().noneMatch(this::isReady)
+                ? "without becoming healthy"
+                : "within %s of its start".formatted(Quantity.time(longest(loop)));
+    }
+
+    private long length(Life life) {
+        return Math.min(life.to(), run.end()) - life.from();
+    }
+
+    private long longest(List<Life> lives) {
+        return lives.stream().mapToLong(this::length).max().orElseThrow();
+    }
+
+    private boolean isReady(Life life) {
+        return run.setup().healthChecked().contains(life.host())
+                ? life.healthy() != HostLifecycles.NEVER
+                : life.hasListened() || !run.hosts().hasListened(life.host());
+    }
+
+    private boolean hasSucceeded(Life life) {
+        return isReady(life) && length(life) >= SUCCESSFUL_START;
+    }
+
+    /// Whether the running program has got further than in any start of the loop.
+    private boolean hasEscaped(Life running, List<Life> loop) {
+        return hasSucceeded(running)
+                || length(running) > 2 * longest(loop)
+                || isReady(running) && loop.stream().noneMatch(this::isReady);
+    }
+
+    private Optional<Finding> electionLoop(String role, RoleRule rule, long faultsEnd) {
+        var writes = run.calls().stream().filter(TimedRequest::writes).toList();
+        long from =
+                writes.stream()
+                        .filter(TimedRequest::isSuccess)
+                        .mapToLong(TimedRequest::to)
+                        .reduce(faultsEnd, Math::max);
+        long failed = writes.stream().filter(it -> it.from() >= from && !it.isCutOff()).count();
+        var takeovers = failed == 0 ? List.<Trace.Entry>of() : takeovers(rule, from);
+        if (takeovers.size() < LEAST_ELECTIONS
+                || run.end() - takeovers.getLast().time().nanos() > (run.end() - from) / 3) {
+            return Optional.empty();
+        }
+        boolean isCertain = run.end() - from >= Math.max(SHORTEST, run.recoveryBound());
+        return Optional.of(
+                RecoveryLivelock.spinning(
+                        isCertain ? Certainty.FOUND : Certainty.SUSPECTED,
+                        new SimTime(from),
+                        new SimTime(run.end()),
+                        takeovers.getFirst().index(),
+                        "hosts took the role %s %s, while %s failed and none succeeded%s"
+                                .formatted(
+                                        role,
+                                        Quantity.count(takeovers.size(), "time"),
+                                        Quantity.count(failed, "write"),
+                                        isCertain
+                                                ? ""
+                                                : "; lengthen phases.quiet to see whether that"
+                                                        + " ends"),
+                        new ElectionLoop(
+                                role, takeovers.stream().map(Trace.Entry::index).toList())));
+    }
+
+    private List<Trace.Entry> takeovers(RoleRule rule, long from) {
+        var announces = rule.printed().map(RegexLiteral::meant);
+        return StreamSupport.stream(
+                        run.trace()
+                                .only(announces.isPresent() ? Printed.class : PortOpened.class)
+                                .spliterator(),
+                        false)
+                .filter(it -> it.time().nanos() >= from)
+                .filter(it ->
+                        it.what() instanceof Printed(var line, _)
+                                ? announces.orElseThrow().test(line)
+                                : it.what().equals(new PortOpened(rule.listensOn().orElseThrow())))
+                .toList();
+    }
+}

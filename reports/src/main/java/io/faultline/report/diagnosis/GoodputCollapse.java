@@ -1,0 +1,408 @@
+package io.faultline.report.diagnosis;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Trace;
+import io.faultline.model.Kind;
+import io.faultline.model.fault.DiskCorruption;
+import io.faultline.model.fault.DiskError;
+import io.faultline.model.fault.DiskFull;
+import io.faultline.model.history.AttemptSeries.Outcome;
+import io.faultline.report.diagnosis.Certificate.Fact;
+import io.faultline.report.diagnosis.Finding.Certainty;
+import io.faultline.report.diagnosis.HostLifecycles.FaultPeriod;
+import io.faultline.report.diagnosis.ProgramHistory.TimedRequest;
+import io.faultline.report.invariant.history.ClientHistory;
+import io.faultline.report.text.Quantity;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+/// Finds a [Metastable] failure of programs: after its trigger has gone, the share of calls that
+/// succeed in time stays low for as long as the load lasts.
+///
+/// The trigger is the last fault, or a peak of load. A system that only waits for a timeout, or
+/// works off a backlog, also has low goodput for a while. So the finding is certain only if servers
+/// keep responding to callers that have given up, and no less late; or if calls keep timing out for
+/// longer than a recovery may take.
+public final class GoodputCollapse {
+
+    private static final long SECOND = 1_000_000_000;
+    private static final long SHORTEST = 10 * SECOND;
+    private static final long LOAD_WINDOW = 5 * SECOND;
+    private static final long NOTICEABLE = SECOND / 10;
+
+    /// Goodput below this fraction of the baseline is low.
+    private static final double LOW = 0.8;
+
+    private static final double DEVIATIONS = 3;
+    private static final double MOST_EXPECTED = 0.98;
+    private static final double PEAK = 1.2;
+    private static final double SHRINKING = 0.9;
+    private static final int FEW = 10;
+    private static final int LEAST_BASELINE = 5;
+    private static final int FIRST_CALLS = 50;
+
+    /// A success is in time unless it takes this many times the usual latency, and `expect.slo`.
+    private static final int SLOW = 10;
+
+    /// After these, a correct system may reject requests until an operator repairs it.
+    private static final Set<String> DAMAGING =
+            Set.of(
+                    Kind.name(DiskCorruption.class),
+                    Kind.name(DiskError.class),
+                    Kind.name(DiskFull.class));
+
+    private final ProgramHistory run;
+    private final long usualLatency;
+    private final long limit;
+    private final List<TimedRequest> calls;
+
+    /// The calls between two invocations, and how many of them succeeded in time.
+    ///
+    /// @param first the trace index of the first invocation
+    /// @param last that of the last
+    public record Goodput(int first, int last, int calls, int timely) {
+
+        double share() {
+            return (double) timely / calls;
+        }
+
+        /// By how many standard deviations it lies above a share.
+        double above(double expected) {
+            double share = Math.clamp(expected, 1 - MOST_EXPECTED, MOST_EXPECTED);
+            return (timely - share * calls) / Math.sqrt(calls * share * (1 - share));
+        }
+
+        @Override
+        public String toString() {
+            return Quantity.count(timely) + " of " + Quantity.count(calls, "call");
+        }
+    }
+
+    /// Goodput before a trigger and after it.
+    ///
+    /// @param limit the latency up to which a success is in time
+    /// @param lateResponses how many responses reached callers that had given up, afterwards
+    public record Collapse(Goodput before, Goodput after, Duration limit, int lateResponses)
+            implements Certificate {
+
+        /// The trace may have further calls in the same periods, which were no load.
+        @Override
+        public boolean verify(Trace trace) {
+            var all = ProgramHistory.timed(ClientHistory.of(trace), trace, Long.MAX_VALUE);
+            return before.last < after.first
+                    && after.share() < LOW * before.share()
+                    && count(all, before, true) >= before.timely
+                    && count(all, after, false) >= after.calls - after.timely;
+        }
+
+        private long count(List<TimedRequest> all, Goodput period, boolean areTimely) {
+            return all.stream()
+                    .filter(it -> period.first <= it.entry() && it.entry() <= period.last)
+                    .filter(it -> isTimely(it, limit.toNanos()) == areTimely)
+                    .count();
+        }
+
+        @Override
+        public List<Fact> facts() {
+            return List.of(
+                    new Fact(before.first, "the baseline begins"),
+                    new Fact(before.last, "the baseline ends: " + before + " succeeded in time"),
+                    new Fact(after.first, "goodput is low, although the trigger has gone"),
+                    new Fact(after.last, "the load ends: " + after + " succeeded in time"));
+        }
+
+        @Override
+        public List<String> inShort(Trace trace) {
+            return List.of(
+                    "a success is in time if it takes at most " + Quantity.time(limit.toNanos()),
+                    Quantity.count(lateResponses, "response")
+                            + " reached callers that had given up");
+        }
+    }
+
+    GoodputCollapse(ProgramHistory run) {
+        this.run = run;
+        var load =
+                run.calls().stream()
+                        .dropWhile(it -> !it.isSuccess())
+                        .filter(it -> it.from() < loadEnd(it.client()))
+                        .toList();
+        usualLatency =
+                median(
+                        load.stream()
+                                .filter(TimedRequest::isSuccess)
+                                .limit(FIRST_CALLS)
+                                .mapToLong(TimedRequest::latency));
+        limit = Math.max(run.slo(), SLOW * usualLatency);
+        calls = decided(load);
+    }
+
+    private long loadEnd(String client) {
+        return Optional.ofNullable(run.setup().loadEnds().get(client))
+                .map(SimTime::nanos)
+                .orElse(Long.MAX_VALUE);
+    }
+
+    /// Drops the calls that were cut off early. At the end of the load, it also drops those around
+    /// them, of which only the fast ones have an outcome.
+    private List<TimedRequest> decided(List<TimedRequest> load) {
+        Predicate<TimedRequest> isUndecided = it -> it.isCutOff() && it.latency() <= limit;
+        return load.stream()
+                .takeWhile(it -> !isUndecided.test(it) || it.from() < load.getLast().from() - limit)
+                .filter(isUndecided.negate())
+                .toList();
+    }
+
+    private static boolean isTimely(TimedRequest call, long limit) {
+        return call.isSuccess() && call.latency() <= limit;
+    }
+
+    private static long median(LongStream values) {
+        var sorted = values.sorted().toArray();
+        return sorted.length == 0 ? 0 : sorted[sorted.length / 2];
+    }
+
+    private Goodput goodput(List<TimedRequest> some) {
+        return new Goodput(
+                some.getFirst().entry(),
+                some.getLast().entry(),
+                some.size(),
+                (int) some.stream().filter(it -> isTimely(it, limit)).count());
+    }
+
+    private List<TimedRequest> since(long time) {
+        return calls.stream().filter(it -> it.from() >= time).toList();
+    }
+
+    ProgramDiagnosis diagnose() {
+        if (!run.setup().expectsProgress()
+                && !run.setup().named().contains(new Metastable().name())) {
+            return ProgramDiagnosis.unchecked("expect.progress is off");
+        }
+        var faultsEnd = run.hosts().faultsEnd();
+        if (faultsEnd.isEmpty()) {
+            return new ProgramDiagnosis(List.of(), ProgramHistory.FAULT_LASTS);
+        }
+        long onset = onset();
+        var before = calls.stream().filter(it -> it.to() < onset).toList();
+        var baseline =
+                Optional.of(before).filter(it -> it.size() >= LEAST_BASELINE).map(this::goodput);
+        double expected =
+                baseline.map(it -> (it.timely + 1.0) / (it.calls + 2)).orElse(MOST_EXPECTED);
+        long from = faultsEnd.getAsLong();
+        if (!lowTail(since(from), expected).isEmpty() && baseline.isPresent()) {
+            from = Math.max(from, Math.max(onset, peakEnd(onset)));
+        }
+        var after = since(from);
+        if (after.size() < FEW) {
+            return ProgramDiagnosis.unchecked(
+                    from > faultsEnd.getAsLong()
+                            ? "the load did not return to its level before the calls began to fail"
+                            : "%s followed the last fault, and the check needs %s; let the load last longer"
+                                    .formatted(Quantity.count(after.size(), "call"), FEW));
+        }
+        var tail = lowTail(after, expected);
+        var scope =
+                from == 0
+                        ? DiagnosisScope.EVERYWHERE
+                        : DiagnosisScope.only(
+                                "from the end of the last fault or load peak at "
+                                        + new SimTime(from));
+        if (tail.isEmpty()) {
+            return new ProgramDiagnosis(List.of(), scope);
+        }
+        return obstacle(tail, baseline)
+                .map(ProgramDiagnosis::unchecked)
+                .orElseGet(() -> explain(baseline.orElseThrow(), tail, onset, scope));
+    }
+
+    private Optional<String> obstacle(List<TimedRequest> tail, Optional<Goodput> baseline) {
+        if (baseline.isEmpty()) {
+            return Optional.of(
+                    "goodput is low at the end, but fewer than %s calls precede the trigger to give a baseline"
+                            .formatted(LEAST_BASELINE));
+        }
+        return run.hosts().hosts().stream()
+                .filter(run.hosts()::hasListened)
+                .filter(host ->
+                        run.hosts().lives(host).getLast().to() < tail.get(tail.size() / 2).from())
+                .findFirst()
+                .map(host ->
+                        host
+                                + " has exited and was not restarted, which may explain the failed"
+                                + " calls");
+    }
+
+    /// The first fault, or the first call after which half of the next ones fail.
+    private long onset() {
+        long fault =
+                run.hosts().faults().stream()
+                        .mapToLong(FaultPeriod::from)
+                        .min()
+                        .orElse(Long.MAX_VALUE);
+        for (int i = 0; i + FEW <= calls.size() && calls.get(i).from() < fault; i++) {
+            if (!isTimely(calls.get(i), limit)
+                    && goodput(calls.subList(i, i + FEW)).timely <= FEW / 2) {
+                return Math.min(fault, calls.get(i).to());
+            }
+        }
+        return fault;
+    }
+
+    /// When clients last began more calls than they usually did before a time. With faults, only a
+    /// declared schedule counts: other clients may report each retry as a call.
+    private long peakEnd(long onset) {
+        if (!run.hosts().faults().isEmpty() && !run.setup().hasLoadSchedule()) {
+            return 0;
+        }
+        long start = calls.getFirst().from();
+        var counts = new long[(int) ((calls.getLast().from() - start) / LOAD_WINDOW) + 1];
+        calls.forEach(it -> counts[(int) ((it.from() - start) / LOAD_WINDOW)]++);
+        int windows = Math.clamp((onset - start) / LOAD_WINDOW, 1, counts.length);
+        long usual = Arrays.stream(counts, 0, windows).sorted().toArray()[(windows - 1) / 2];
+        for (int i = counts.length - 1; i >= 0; i--) {
+            if (counts[i] > PEAK * usual + DEVIATIONS * Math.sqrt(usual)) {
+                return start + (i + 1) * LOAD_WINDOW;
+            }
+        }
+        return 0;
+    }
+
+    /// The last calls, if significantly few of them succeed and the very last ones do no better.
+    private List<TimedRequest> lowTail(List<TimedRequest> after, double expected) {
+        int first = after.size();
+        double deficit = 0;
+        double largest = 0;
+        for (int i = after.size() - 1; i >= 0; i--) {
+            deficit += LOW * expected - (isTimely(after.get(i), limit) ? 1 : 0);
+            if (deficit > largest) {
+                largest = deficit;
+                first = i;
+            }
+        }
+        var tail = after.subList(first, after.size());
+        return tail.size() < LEAST_BASELINE
+                        || goodput(tail).above(expected) > -DEVIATIONS
+                        || hasRecovered(tail, expected)
+                ? List.of()
+                : tail;
+    }
+
+    private boolean hasRecovered(List<TimedRequest> tail, double expected) {
+        double share = goodput(tail).share();
+        int timely = 0;
+        for (int count = 1; count < tail.size(); count++) {
+            timely += isTimely(tail.get(tail.size() - count), limit) ? 1 : 0;
+            var last = new Goodput(0, 0, count, timely);
+            if (count >= FEW
+                    && last.share() >= (1 + LOW) / 2 * expected
+                    && last.above(share) >= DEVIATIONS) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private ProgramDiagnosis explain(
+            Goodput baseline, List<TimedRequest> tail, long onset, DiagnosisScope scope) {
+        long from = tail.getFirst().from();
+        long to = tail.getLast().from();
+        var abandoned =
+                run.attempts(it -> !it.isAmongReplicas()).stream()
+                        .filter(it ->
+                                it.outcome() == Outcome.ABANDONED
+                                        && from <= it.sent()
+                                        && it.sent() <= to)
+                        .toList();
+        var lateness =
+                abandoned.stream()
+                        .filter(it -> it.lateResponse().isPresent())
+                        .map(it -> it.lateResponse().getAsLong() - it.sent())
+                        .toList();
+        long needed = lateness.size() >= FEW ? SHORTEST : longestRecovery(onset);
+        if (to - from < needed) {
+            return ProgramDiagnosis.unchecked(
+                    "goodput was low for the last %s of the load, but a recovery may take %s; let the load last longer"
+                            .formatted(Quantity.time(to - from), Quantity.time(needed)));
+        }
+        var doubt = doubt(tail, abandoned.size(), lateness);
+        var after = goodput(tail);
+        var finding =
+                new Finding(
+                        new Metastable().name(),
+                        "",
+                        doubt.isEmpty() ? Certainty.FOUND : Certainty.SUSPECTED,
+                        new SimTime(from),
+                        new SimTime(to),
+                        after.first,
+                        "goodput stayed low for %s after its trigger had gone: %s succeeded in time, against %s before%s%s"
+                                .formatted(
+                                        Quantity.time(to - from),
+                                        after,
+                                        Quantity.share(baseline.share()),
+                                        lateness.isEmpty()
+                                                ? ""
+                                                : ", and "
+                                                        + Quantity.count(
+                                                                lateness.size(), "response")
+                                                        + " came too late",
+                                        doubt.map(it -> "; but " + it).orElse("")),
+                        new Collapse(baseline, after, Duration.ofNanos(limit), lateness.size()));
+        return new ProgramDiagnosis(List.of(finding), scope);
+    }
+
+    /// With exponential backoff, a retry may come as long after an outage as the outage lasted.
+    private long longestRecovery(long onset) {
+        long outage = Math.max(0, run.hosts().faultsEnd().orElseThrow() - onset);
+        return Math.max(
+                run.recoveryBound(),
+                run.setup().progress().isPresent() ? SHORTEST : outage + SHORTEST);
+    }
+
+    /// Why low goodput may have another cause, or may end by itself.
+    ///
+    /// @param lateness the latencies of the late responses, in the order of their requests
+    private Optional<String> doubt(List<TimedRequest> tail, int abandoned, List<Long> lateness) {
+        int third = tail.size() / 3;
+        var last = goodput(tail.subList(tail.size() - third, tail.size()));
+        if (isShrinking(lateness)
+                || last.above(goodput(tail.subList(0, 2 * third)).share()) >= 2 * DEVIATIONS) {
+            return Optional.of("the system is catching up, so let the load last longer");
+        }
+        return Optional.of("nothing shows overload: calls fail fast, or storage was damaged")
+                .filter(_ -> lateness.size() < FEW && !showsOverload(tail, abandoned));
+    }
+
+    private boolean showsOverload(List<TimedRequest> tail, int abandoned) {
+        var failed = tail.stream().filter(it -> !isTimely(it, limit)).toList();
+        long slow =
+                failed.stream()
+                        .filter(it -> it.latency() >= Math.max(NOTICEABLE, 2 * usualLatency))
+                        .count();
+        return (abandoned >= FEW || slow * FEW >= failed.size())
+                && run.hosts().faults().stream()
+                        .map(FaultPeriod::kind)
+                        .noneMatch(DAMAGING::contains);
+    }
+
+    private static boolean isShrinking(List<Long> lateness) {
+        int third = lateness.size() / 3;
+        var medians =
+                IntStream.range(0, 3)
+                        .mapToLong(it ->
+                                median(
+                                        lateness.stream()
+                                                .skip((long) it * third)
+                                                .limit(third)
+                                                .mapToLong(Long::longValue)))
+                        .toArray();
+        return lateness.size() >= FEW && medians[2] < SHRINKING * Math.max(medians[0], medians[1]);
+    }
+}

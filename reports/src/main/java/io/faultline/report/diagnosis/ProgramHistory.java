@@ -1,0 +1,187 @@
+package io.faultline.report.diagnosis;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Trace;
+import io.faultline.model.cluster.NetworkPartitionState;
+import io.faultline.model.history.AttemptSeries.Attempt;
+import io.faultline.model.history.DependencyTraffic;
+import io.faultline.model.history.Operation;
+import io.faultline.model.observation.Observed.NodeCrashed;
+import io.faultline.model.observation.ProgramObserved.ProgramExited;
+import io.faultline.report.invariant.history.ClientCall;
+import io.faultline.report.invariant.history.ClientHistory;
+import io.faultline.report.text.Quantity;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/// A run of programs as its diagnoses see it: the life cycles of the hosts, the calls of the
+/// clients, and the attempts between hosts. Nothing in it is specific to one program.
+public final class ProgramHistory {
+
+    /// The default bound on recovery. It covers common session timeouts, elections and the waits of
+    /// connection pools.
+    public static final Duration RECOVERY_BOUND = Duration.ofSeconds(30);
+
+    static final DiagnosisScope FAULT_LASTS =
+            DiagnosisScope.nowhere("a fault lasted until the end of the run");
+
+    private final Trace trace;
+    private final ClientHistory clients;
+    private final ProgramSetup setup;
+    private final Circumstances circumstances;
+    private final HostLifecycles hosts;
+    private final List<TimedRequest> calls;
+    private final Set<String> callers;
+
+    /// A call that does not wait for a lock or a queue, with its times in nanoseconds.
+    ///
+    /// @param entry the trace index of its invocation
+    /// @param isCutOff whether its client or the run ended before it
+    record TimedRequest(
+            int entry,
+            String client,
+            long from,
+            long to,
+            boolean writes,
+            boolean isSuccess,
+            boolean isCutOff) {
+
+        long latency() {
+            return to - from;
+        }
+    }
+
+    ProgramHistory(
+            Trace trace, ClientHistory clients, ProgramSetup setup, Circumstances circumstances) {
+        this.trace = trace;
+        this.clients = clients;
+        this.setup = setup;
+        this.circumstances = circumstances;
+        hosts = new HostLifecycles(trace);
+        calls = timed(clients, trace, end());
+        callers = clients.calls().stream().map(ClientCall::client).collect(Collectors.toSet());
+    }
+
+    static List<TimedRequest> timed(ClientHistory clients, Trace trace, long end) {
+        return clients.calls().stream()
+                .filter(it -> !it.kind().isOfLocks() && it.kind() != Operation.TAKE)
+                .map(it -> timed(it, trace, end))
+                .toList();
+    }
+
+    private static TimedRequest timed(ClientCall call, Trace trace, long end) {
+        var last = call.end().map(trace::get);
+        return new TimedRequest(
+                call.begin(),
+                call.client(),
+                trace.get(call.begin()).time().nanos(),
+                last.map(it -> it.time().nanos()).orElse(end),
+                call.writes(),
+                call.status() == ClientCall.Status.OK,
+                last.map(it ->
+                                it.what() instanceof NodeCrashed
+                                        || it.what() instanceof ProgramExited)
+                        .orElse(true));
+    }
+
+    public HostLifecycles hosts() {
+        return hosts;
+    }
+
+    public ProgramSetup setup() {
+        return setup;
+    }
+
+    Trace trace() {
+        return trace;
+    }
+
+    long end() {
+        return circumstances.end().nanos();
+    }
+
+    long slo() {
+        return circumstances.slo().toNanos();
+    }
+
+    long recoveryBound() {
+        return setup.progress().orElse(RECOVERY_BOUND).toNanos();
+    }
+
+    /// In order of invocation.
+    List<TimedRequest> calls() {
+        return calls;
+    }
+
+    /// Whether a host makes calls and serves none.
+    public boolean isClient(String host) {
+        return setup.loadEnds().containsKey(host)
+                || callers.contains(host) && !hosts.hasListened(host);
+    }
+
+    /// Whether a program ended although nothing asked it to, and had not finished its work.
+    boolean hasFailed(HostLifecycles.Life life) {
+        return switch (life.ending()) {
+            case FAILED, UNHEALTHY -> true;
+            case FINISHED -> setup.servers().contains(life.host());
+            case RUNNING, FAULT -> false;
+        };
+    }
+
+    /// The attempts between the hosts that a filter selects, in the order in which they were sent.
+    List<Attempt> attempts(Predicate<DependencyTraffic> filter) {
+        return clients.requests().dependencies().stream()
+                .filter(filter)
+                .flatMap(it -> it.series().attempts(end()))
+                .sorted(Comparator.comparingLong(Attempt::sent))
+                .toList();
+    }
+
+    /// Whether replicas connect to each other, as those that replicate state do.
+    boolean isCluster(List<String> group) {
+        return clients.requests().dependencies().stream()
+                .anyMatch(it ->
+                        group.contains(it.series().from()) && group.contains(it.series().to()));
+    }
+
+    /// The network partitions at a time; empty while the network is whole.
+    public Optional<NetworkPartitionState> cutAt(long time) {
+        return setup.cuts().reversed().stream()
+                .filter(it -> it.since().nanos() <= time)
+                .findFirst()
+                .filter(it -> !it.isWhole());
+    }
+
+    /// The times at which a host, a fault or the network changed its state, in order.
+    public NavigableSet<Long> changes() {
+        var changes = hosts.changes();
+        setup.cuts().forEach(it -> changes.add(it.since().nanos()));
+        return changes;
+    }
+
+    /// The index of the last trace entry at or before a time.
+    int entryAt(long time) {
+        int low = 0;
+        int high = trace.size() - 1;
+        while (low < high) {
+            int middle = (low + high + 1) >>> 1;
+            if (trace.get(middle).time().nanos() <= time) {
+                low = middle;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return low;
+    }
+
+    static String instant(long nanos) {
+        return Quantity.inMilliseconds(SimTime.format(nanos));
+    }
+}

@@ -1,0 +1,34 @@
+package io.faultline.report.diagnosis;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.model.cluster.NetworkPartitionState;
+import io.faultline.model.fault.Roles;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// What the diagnoses need to know about a run of programs, besides its trace and its calls.
+///
+/// @param groups the sets of two or more hosts that run the same code
+/// @param servers the hosts that are backing services, or that declared clients call
+/// @param healthChecked the hosts that have a health check
+/// @param loadEnds when each declared client stops its load
+/// @param hasLoadSchedule whether the rate of a declared client changes
+/// @param progress the scenario's own bound on recovery
+/// @param expectsProgress false if the scenario says that calls may fail for good
+/// @param named the diagnoses that the scenario forbids or requires
+/// @param cuts the network partitions
+public record ProgramSetup(
+        List<List<String>> groups,
+        Set<String> servers,
+        Set<String> healthChecked,
+        Map<String, SimTime> loadEnds,
+        boolean hasLoadSchedule,
+        Optional<Duration> progress,
+        boolean expectsProgress,
+        Set<String> named,
+        List<NetworkPartitionState> cuts,
+        Optional<Roles> roles) {}

@@ -1,0 +1,206 @@
+package io.faultline.report.diagnosis;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.Trace;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.report.text.NameRanges;
+import io.faultline.report.text.Quantity;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/// Finds a [QuorumLoss] among the replicas of programs: no replica that is up can exchange messages
+/// with a majority of its group.
+///
+/// Not every group needs a majority. So unless the scenario names the diagnosis, it applies only to
+/// three or more replicas that connect to each other, and only while no write succeeds.
+public final class ReplicaQuorum {
+
+    private static final int SMALLEST_CLUSTER = 3;
+
+    private final ProgramHistory run;
+    private final boolean isNamed;
+
+    /// A group of replicas when the fewest of them were up and connected.
+    ///
+    /// @param entry the last trace index at that time
+    /// @param down those that were not up
+    /// @param connected the most that one of the others could reach, including itself
+    public record Minority(List<String> replicas, int entry, List<String> down, int connected)
+            implements Certificate {
+
+        int needed() {
+            return replicas.size() / 2 + 1;
+        }
+
+        @Override
+        public boolean verify(Trace trace) {
+            var hosts = new HostLifecycles(trace);
+            long time = trace.get(entry).time().nanos();
+            return connected < needed()
+                    && replicas.stream().filter(it -> !hosts.isUp(it, time)).toList().equals(down)
+                    && (connected == replicas.size() - down.size()
+                            || hosts.faults().stream().anyMatch(it -> it.isActive(time)));
+        }
+
+        @Override
+        public List<Fact> facts() {
+            return List.of(
+                    new Fact(
+                            entry,
+                            "%s of %s up and connected, %s needed"
+                                    .formatted(connected, replicas.size(), needed())));
+        }
+
+        @Override
+        public List<String> inShort(Trace trace) {
+            return List.of(
+                    "replicas: " + String.join(", ", replicas),
+                    "down: " + (down.isEmpty() ? "none" : String.join(", ", down)));
+        }
+    }
+
+    ReplicaQuorum(ProgramHistory run) {
+        this.run = run;
+        isNamed = run.setup().named().contains(new QuorumLoss().name());
+    }
+
+    ProgramDiagnosis diagnose() {
+        var large =
+                run.setup().groups().stream().filter(it -> it.size() >= SMALLEST_CLUSTER).toList();
+        var clusters = large.stream().filter(run::isCluster).toList();
+        var groups =
+                !isNamed || !clusters.isEmpty()
+                        ? clusters
+                        : large.isEmpty() ? run.setup().groups() : large;
+        if (groups.isEmpty()) {
+            return ProgramDiagnosis.unchecked(
+                    isNamed ? "no program has replicas" : "no replicas form a cluster");
+        }
+        var formed =
+                groups.stream()
+                        .filter(group ->
+                                run.changes().stream()
+                                        .anyMatch(it -> hasMajority(state(group, it))))
+                        .toList();
+        if (formed.isEmpty()) {
+            return ProgramDiagnosis.unchecked("a majority of the replicas was never up");
+        }
+        return new ProgramDiagnosis(
+                formed.stream()
+                        .flatMap(it -> losses(it).stream())
+                        .sorted(Comparator.comparing(Finding::from))
+                        .toList(),
+                DiagnosisScope.only(
+                        "among "
+                                + formed.stream()
+                                        .map(ReplicaQuorum::names)
+                                        .collect(Collectors.joining(" and "))));
+    }
+
+    private static String names(List<String> group) {
+        return NameRanges.of(group, SMALLEST_CLUSTER);
+    }
+
+    private static boolean hasMajority(Minority state) {
+        return state.connected >= state.needed();
+    }
+
+    private Minority state(List<String> group, long time) {
+        var up = group.stream().filter(it -> run.hosts().isUp(it, time)).toList();
+        var cut = run.cutAt(time);
+        long connected =
+                up.stream()
+                        .mapToLong(one ->
+                                up.stream()
+                                        .filter(other ->
+                                                cut.filter(it ->
+                                                                it.separates(
+                                                                        new NodeId(one),
+                                                                        new NodeId(other)))
+                                                        .isEmpty())
+                                        .count())
+                        .max()
+                        .orElse(0);
+        return new Minority(
+                group,
+                run.entryAt(time),
+                group.stream().filter(it -> !up.contains(it)).toList(),
+                (int) connected);
+    }
+
+    private List<Finding> losses(List<String> group) {
+        var findings = new ArrayList<Finding>();
+        var states = new TreeMap<Long, Minority>();
+        boolean hasFormed = false;
+        for (long time : run.changes()) {
+            var state = state(group, time);
+            if (hasMajority(state) || group.stream().anyMatch(it -> isDone(it, time))) {
+                hasFormed |= hasMajority(state);
+                finding(states, time).ifPresent(findings::add);
+                states.clear();
+            } else if (hasFormed) {
+                states.put(time, state);
+            }
+        }
+        finding(states, run.end()).ifPresent(findings::add);
+        return findings;
+    }
+
+    private boolean isDone(String host, long time) {
+        return run.hosts().hasFinished(host, time) && !run.setup().servers().contains(host);
+    }
+
+    private Optional<Finding> finding(NavigableMap<Long, Minority> states, long to) {
+        if (states.isEmpty()
+                || states.firstKey() == to
+                || !isNamed && !hasStoppedWrites(states.firstKey(), to)) {
+            return Optional.empty();
+        }
+        long from = states.firstKey();
+        var worst =
+                states.values().stream()
+                        .min(Comparator.comparingInt(Minority::connected))
+                        .orElseThrow();
+        boolean isLong = to - from > run.recoveryBound();
+        boolean isPermanent = to == run.end() && run.hosts().faultsEnd().isEmpty();
+        return Optional.of(
+                new Finding(
+                        new QuorumLoss().name(),
+                        isPermanent
+                                ? QuorumLoss.PERMANENT
+                                : isLong ? QuorumLoss.PROLONGED : QuorumLoss.TRANSIENT,
+                        Finding.Certainty.FOUND,
+                        new SimTime(from),
+                        new SimTime(to),
+                        states.firstEntry().getValue().entry,
+                        "no majority of %s was up and connected for %s: %s at worst, %s needed"
+                                .formatted(
+                                        names(worst.replicas),
+                                        Quantity.time(to - from),
+                                        worst.connected,
+                                        worst.needed()),
+                        worst));
+    }
+
+    /// Whether writes were tried during a period longer than `expect.slo`, and none succeeded.
+    private boolean hasStoppedWrites(long from, long to) {
+        var writes =
+                run.calls().stream()
+                        .filter(it -> it.writes() && from <= it.from() && it.from() < to)
+                        .toList();
+        return to - from > run.slo()
+                && writes.stream().noneMatch(it -> it.isSuccess() && it.to() <= to)
+                && run.calls().stream()
+                        .anyMatch(it ->
+                                it.writes()
+                                        && it.from() < to
+                                        && it.to() > from
+                                        && (!it.isSuccess() || it.latency() > run.slo()));
+    }
+}

@@ -1,0 +1,29 @@
+package io.faultline.report.program;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.report.program.Lane.Mark;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// A bar in the row of the timeline that shows diagnoses.
+///
+/// @param title its tooltip
+public record FindingBar(SimTime from, SimTime to, String label, String title) {
+
+    private static final int HEIGHT = 18;
+    private static final int ROWS = 8;
+
+    /// One lane with all bars; none without bars.
+    static List<Lane> lanes(List<FindingBar> bars) {
+        var rows = new RowLayout(ROWS);
+        var marks = new ArrayList<Mark>();
+        for (var bar : bars) {
+            int y = 2 + rows.place(bar.from, bar.to) * (HEIGHT + 2);
+            marks.add(new Mark(bar.from, bar.to, y, HEIGHT, "f-queued", bar.label, bar::title));
+        }
+        var lane = new Lane("findings", 2 + rows.count() * (HEIGHT + 2));
+        marks.forEach(lane::add);
+        return bars.isEmpty() ? List.of() : List.of(lane);
+    }
+}

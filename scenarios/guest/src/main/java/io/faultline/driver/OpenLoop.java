@@ -1,0 +1,75 @@
+package io.faultline.driver;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.concurrent.ThreadLocalRandom;
+
+/// Begins operations at a rate that does not depend on the responses, as independent users do. The
+/// load lasts until the final reads, so that it can keep an overloaded service down.
+final class OpenLoop {
+
+    /// The longest time between two looks at the phase.
+    private static final long POLL = Duration.ofMillis(100).toNanos();
+
+    private static final double SECOND = 1e9;
+
+    private final boolean isRegular;
+    private final Optional<VariedLoad> load;
+
+    /// The rate per second from each time on, in nanoseconds since the start of chaos.
+    private final NavigableMap<Long, Double> rates = new TreeMap<>();
+
+    private OptionalLong chaosBegan = OptionalLong.empty();
+
+    /// @param isRestart a restarted client cannot tell how much of its schedule has passed
+    OpenLoop(DriverArguments settings, Optional<VariedLoad> load, boolean isRestart) {
+        this.load = load;
+        isRegular = settings.text("arrivals").equals("REGULAR");
+        rates.put(Long.MIN_VALUE, Double.parseDouble(settings.text("rate")));
+        var schedule = isRestart ? List.<String>of() : settings.words("schedule");
+        for (int i = 0; i < schedule.size(); i += 2) {
+            rates.put(Long.parseLong(schedule.get(i)), Double.parseDouble(schedule.get(i + 1)));
+        }
+    }
+
+    /// Waits for the next arrival.
+    ///
+    /// @return false if the final reads begin first
+    boolean awaitArrival() throws InterruptedException {
+        // The expected number of arrivals until the next one.
+        double left = isRegular ? 1 : ThreadLocalRandom.current().nextExponential();
+        for (var phase = RunPhase.current(); phase != RunPhase.VERIFY; phase = RunPhase.current()) {
+            if (left <= 0) {
+                return true;
+            }
+            long now = sinceChaos(phase);
+            double rate = rates.floorEntry(now).getValue() / SECOND;
+            var change = rates.higherKey(now);
+            long step = change == null || now < 0 ? POLL : Math.min(POLL, change - now);
+            boolean isDue = left <= rate * step;
+            sleep(Duration.ofNanos(isDue ? Math.round(left / rate) : step));
+            left = isDue ? 0 : left - rate * step;
+        }
+        return false;
+    }
+
+    /// Negative during the warm-up.
+    private long sinceChaos(RunPhase phase) {
+        if (phase != RunPhase.WARMUP && chaosBegan.isEmpty()) {
+            chaosBegan = OptionalLong.of(System.nanoTime());
+        }
+        return chaosBegan.isEmpty() ? -1 : System.nanoTime() - chaosBegan.getAsLong();
+    }
+
+    private void sleep(Duration pause) throws InterruptedException {
+        if (load.isPresent()) {
+            load.get().awaitUnlessQuiet(pause, pause);
+        } else {
+            Thread.sleep(pause);
+        }
+    }
+}

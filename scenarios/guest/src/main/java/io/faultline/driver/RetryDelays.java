@@ -1,0 +1,35 @@
+package io.faultline.driver;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+
+/// The delays before the retries of a call.
+///
+/// @param nanos the delay after each failed attempt before jitter; the last one repeats
+/// @param isUniform whether a delay is drawn uniformly from zero to its length
+/// @param slots a delay is multiplied by a random integer from 1 to this number
+record RetryDelays(List<Long> nanos, boolean isUniform, int slots) {
+
+    static final RetryDelays DEFAULT =
+            new RetryDelays(List.of(Duration.ofMillis(100).toNanos()), false, 1);
+
+    static RetryDelays of(DriverArguments settings) {
+        return settings.has("backoff")
+                ? new RetryDelays(
+                        settings.words("backoff.delays").stream().map(Long::valueOf).toList(),
+                        settings.optional("backoff.uniform").isPresent(),
+                        settings.number("backoff.slots"))
+                : DEFAULT;
+    }
+
+    /// @param attempt the attempt that has failed, from 1
+    Duration after(int attempt) {
+        long delay = nanos.get(Math.min(attempt, nanos.size()) - 1);
+        if (isUniform) {
+            return Duration.ofNanos(ThreadLocalRandom.current().nextLong(delay + 1));
+        }
+        return Duration.ofNanos(delay)
+                .multipliedBy(slots == 1 ? 1 : 1 + ThreadLocalRandom.current().nextInt(slots));
+    }
+}

@@ -1,0 +1,66 @@
+package io.faultline.scenario;
+
+import io.faultline.scenario.format.Literal;
+import io.faultline.scenario.program.ProgramSettings;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+
+/// Finds the hosts that are replicas of each other: those of one program, and those of programs
+/// that run the same service, main class or command with other arguments.
+public final class ReplicaGroups {
+
+    /// Their first argument, not their name, tells what they run.
+    private static final List<String> INTERPRETERS =
+            List.of(
+                    "python",
+                    "node",
+                    "ruby",
+                    "php",
+                    "perl",
+                    "java",
+                    "sh",
+                    "bash",
+                    "env",
+                    "npm",
+                    "npx",
+                    "bundle",
+                    "gunicorn",
+                    "uvicorn");
+
+    private ReplicaGroups() {}
+
+    /// The groups of two or more hosts, in the order of the scenario.
+    public static List<List<String>> of(Programs programs) {
+        var groups = new LinkedHashMap<List<?>, List<String>>();
+        programs.programs()
+                .forEach((name, own) -> {
+                    var key =
+                            own.replicas().orElse(1) > 1
+                                    ? List.of(name)
+                                    : code(programs.whole(name), name);
+                    groups.computeIfAbsent(key, _ -> new ArrayList<>())
+                            .addAll(programs.hosts(name));
+                });
+        return groups.values().stream().filter(it -> it.size() > 1).map(List::copyOf).toList();
+    }
+
+    /// Two services without replicas are separate installations.
+    private static List<?> code(ProgramSettings settings, String name) {
+        if (settings.service().isPresent()) {
+            return List.of(name);
+        }
+        var words = settings.command().orElse(List.of()).stream().map(Literal::text).toList();
+        var significant =
+                words.isEmpty() || !isInterpreter(words.getFirst())
+                        ? words.stream().limit(1)
+                        : words.stream().filter(it -> !it.startsWith("-")).limit(2);
+        return List.of(settings.main(), settings.project(), significant.toList());
+    }
+
+    private static boolean isInterpreter(String executable) {
+        var name = executable.substring(executable.lastIndexOf('/') + 1);
+        return INTERPRETERS.stream().anyMatch(name::startsWith);
+    }
+}

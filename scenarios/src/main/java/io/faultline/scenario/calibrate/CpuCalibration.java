@@ -1,0 +1,214 @@
+package io.faultline.scenario.calibrate;
+
+import io.faultline.model.RecordCopier;
+import io.faultline.model.runtime.cpu.CpuSettings;
+import io.faultline.model.runtime.cpu.CpuUsage;
+import io.faultline.model.runtime.cpu.CpuUsage.Requests;
+import io.faultline.report.json.JsonObject;
+import io.faultline.report.text.Printable;
+import io.faultline.report.text.Quantity;
+import io.faultline.scenario.Programs;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.campaign.TextColumns;
+import io.faultline.scenario.format.Durations;
+import io.faultline.scenario.format.Parameters;
+import io.faultline.scenario.format.Unbinder;
+import io.faultline.scenario.format.YamlWriter;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.TreeMap;
+
+/// Measures the real processor time of programs, and turns it into their `cpu` settings.
+///
+/// @param costs by program; only those that have served requests
+public record CpuCalibration(SequencedMap<String, Costs> costs) {
+
+    private static final MathContext DIGITS = new MathContext(2);
+
+    /// A kind of request gets its own cost if that differs from the usual one by this factor.
+    private static final double DISTINCT = 1.5;
+
+    /// Fewer requests of a kind are probably part of the start-up.
+    private static final int LEAST_REQUESTS = 5;
+
+    /// A host has computed much if it exceeds both of these, and twice what it was charged.
+    private static final long MUCH_PER_REQUEST = Duration.ofMillis(2).toNanos();
+
+    private static final long MUCH = Duration.ofMillis(500).toNanos();
+
+    /// @param requests what the replicas measured together, by descending total time
+    public record Costs(CpuSettings settings, List<Requests> requests) {}
+
+    /// The scenario to measure: without faults, checks or declared costs, so that requests overlap
+    /// as little as possible.
+    public static Scenario unloaded(Scenario scenario) {
+        return RecordCopier.in(
+                        scenario.withoutParams(),
+                        "faults",
+                        List.of(),
+                        "swarm",
+                        Optional.empty(),
+                        "thresholds",
+                        Map.of())
+                .withPrograms(programs -> {
+                    var free = new LinkedHashMap<>(programs.programs());
+                    free.replaceAll((_, it) -> RecordCopier.in(it, "cpu", Optional.empty()));
+                    return RecordCopier.in(programs, "programs", free);
+                });
+    }
+
+    /// @param programs with the settings whose `cores` are kept
+    public static CpuCalibration of(Programs programs, List<CpuUsage> usages) {
+        var costs = new LinkedHashMap<String, Costs>();
+        for (var name : programs.programs().keySet()) {
+            var own =
+                    usages.stream().filter(it -> programs.hosts(name).contains(it.host())).toList();
+            var kinds = merged(own);
+            if (!kinds.isEmpty()) {
+                int cores = programs.whole(name).cpu().orElse(CpuSettings.FREE).cores();
+                long start =
+                        own.stream()
+                                .filter(it -> !it.requests().isEmpty())
+                                .mapToLong(CpuUsage::start)
+                                .min()
+                                .orElseThrow();
+                costs.put(name, new Costs(settings(cores, start, kinds), kinds));
+            }
+        }
+        return new CpuCalibration(costs);
+    }
+
+    private static List<Requests> merged(List<CpuUsage> usages) {
+        var kinds = new TreeMap<String, Requests>();
+        usages.stream()
+                .flatMap(it -> it.requests().stream())
+                .forEach(it -> kinds.merge(it.kind(), it, Requests::and));
+        return kinds.values().stream()
+                .filter(it -> it.count() >= LEAST_REQUESTS)
+                .sorted(Comparator.comparingLong(it -> -it.mean() * it.count()))
+                .toList();
+    }
+
+    /// The most frequent kind sets the usual cost. A kind is listed unless its longest listed
+    /// prefix already gives it about the right cost.
+    private static CpuSettings settings(int cores, long start, List<Requests> kinds) {
+        long usual =
+                kinds.stream()
+                        .filter(it -> it.kind().isEmpty())
+                        .findFirst()
+                        .or(() -> kinds.stream().max(Comparator.comparingInt(Requests::count)))
+                        .orElseThrow()
+                        .mean();
+        var listed = new LinkedHashMap<String, Duration>();
+        for (var kind : kinds.stream().sorted(Comparator.comparing(Requests::kind)).toList()) {
+            long inherited =
+                    listed.reversed().entrySet().stream()
+                            .filter(it -> kind.kind().startsWith(it.getKey()))
+                            .mapToLong(it -> it.getValue().toNanos())
+                            .findFirst()
+                            .orElse(usual);
+            if (Math.max(kind.mean(), inherited) > DISTINCT * Math.min(kind.mean(), inherited)) {
+                listed.put(kind.kind(), rounded(kind.mean()));
+            }
+        }
+        return new CpuSettings(cores, rounded(start), rounded(usual), listed);
+    }
+
+    private static Duration rounded(long nanos) {
+        return Duration.ofNanos(BigDecimal.valueOf(nanos).round(DIGITS).longValue());
+    }
+
+    /// The settings as overrides, by path.
+    public SequencedMap<String, String> overrides() {
+        var overrides = new LinkedHashMap<String, String>();
+        costs.forEach((name, it) -> overrides.put("programs." + name + ".cpu", flow(it.settings)));
+        return overrides;
+    }
+
+    private static String flow(CpuSettings settings) {
+        var tree = Unbinder.tree(settings);
+        return YamlWriter.flow(
+                Parameters.protect(
+                        settings.requests().isEmpty() ? tree.with("requests", null) : tree));
+    }
+
+    /// A table of the measurements, and the settings.
+    public String text() {
+        var rows =
+                new ArrayList<List<String>>(
+                        List.of(List.of("program", "request", "count", "mean", "median")));
+        costs.forEach((name, it) ->
+                it.requests.forEach(kind ->
+                        rows.add(
+                                List.of(
+                                        name,
+                                        kind.kind().isEmpty()
+                                                ? "(other)"
+                                                : Printable.of(kind.kind()),
+                                        Quantity.count(kind.count()),
+                                        Quantity.time(kind.mean()),
+                                        Quantity.time(kind.median())))));
+        var lines = new ArrayList<>(TextColumns.aligned(rows));
+        lines.add("");
+        lines.add("programs:");
+        costs.forEach((name, it) -> lines.add("  " + name + ":\n    cpu: " + flow(it.settings)));
+        return String.join("\n", lines) + "\n";
+    }
+
+    public String json(String scenario) {
+        return new JsonObject()
+                .with("schemaVersion", 1)
+                .with("scenario", scenario)
+                .with(
+                        "programs",
+                        costs.entrySet().stream().map(it -> json(it.getKey(), it.getValue())))
+                .text();
+    }
+
+    private static JsonObject json(String program, Costs costs) {
+        return new JsonObject()
+                .with("name", program)
+                .with("cpu", flow(costs.settings))
+                .with(
+                        "requests",
+                        costs.requests.stream()
+                                .map(it ->
+                                        new JsonObject()
+                                                .with("kind", it.kind())
+                                                .with("count", it.count())
+                                                .with("meanNanos", it.mean())
+                                                .with("medianNanos", it.median())));
+    }
+
+    /// Names the hosts whose requests took much more processor time than the run charged for them.
+    public static Optional<String> uncharged(List<CpuUsage> usages) {
+        var hosts = new ArrayList<String>();
+        for (var usage : usages) {
+            long total =
+                    usage.requests().stream()
+                            .filter(it ->
+                                    it.count() >= LEAST_REQUESTS
+                                            && it.median()
+                                                    > Math.max(MUCH_PER_REQUEST, 2 * it.charged()))
+                            .mapToLong(it -> (it.median() - it.charged()) * it.count())
+                            .sum();
+            if (total >= MUCH) {
+                hosts.add(usage.host() + " computed for about " + Durations.print(rounded(total)));
+            }
+        }
+        return Optional.of(
+                        String.join(", ", hosts)
+                                + " of real time that was not charged, so this run cannot show an"
+                                + " overload of processors; faultline calibrate measures the costs")
+                .filter(_ -> !hosts.isEmpty());
+    }
+}

@@ -1,0 +1,85 @@
+package io.faultline.scenario.check;
+
+import io.faultline.scenario.FailoverBound;
+import io.faultline.scenario.Programs;
+import io.faultline.scenario.ReplicaGroups;
+import io.faultline.scenario.format.Bindings;
+import io.faultline.scenario.format.Bindings.Binding;
+import io.faultline.scenario.format.Names;
+import io.faultline.scenario.format.Problems;
+import io.faultline.scenario.service.ServiceKind;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/// Validates what an orchestrator does with programs: their health checks and dependencies, and
+/// what the scenario expects of a failover.
+final class OrchestrationChecks extends ScenarioValidator {
+
+    OrchestrationChecks(Bindings bindings, Problems problems) {
+        super(bindings, problems);
+    }
+
+    @Override
+    void check() {
+        programs()
+                .ifPresent(programs -> {
+                    programs.programs().keySet().forEach(name -> checkHealthCheck(programs, name));
+                    programs.programs().keySet().forEach(name -> checkDependencies(programs, name));
+                });
+        bindings.at("expect.failover", FailoverBound.class).ifPresent(this::checkFailover);
+    }
+
+    private void checkHealthCheck(Programs programs, String name) {
+        var settings = programs.whole(name);
+        boolean isNative =
+                settings.command().isPresent()
+                        || settings.service().flatMap(ServiceKind::nativeServer).isPresent();
+        if (!isNative && settings.healthcheck().filter(it -> it.http().isEmpty()).isPresent()) {
+            var path = "programs." + name;
+            bindings.at(path + ".healthcheck", Object.class)
+                    .or(() -> bindings.at(path, Object.class))
+                    .ifPresent(it ->
+                            problems.add(
+                                    it.place(),
+                                    "the host of the Java program %s cannot run the command in test; use http, as in http: /health"
+                                            .formatted(name)));
+        }
+    }
+
+    private void checkDependencies(Programs programs, String name) {
+        for (var dependency : below("programs." + name + ".depends_on")) {
+            if (programs.hosts(dependency.value()).isEmpty()) {
+                var known = programs.programs().keySet();
+                unknown("program", dependency, Names.listed(known), known);
+            } else if (leadsTo(programs, dependency.value(), name, new HashSet<>())) {
+                problems.add(
+                        dependency.place(),
+                        "%s waits for itself through '%s'; remove one of the dependencies"
+                                .formatted(name, dependency.value()));
+            }
+        }
+    }
+
+    private static boolean leadsTo(Programs programs, String from, String to, Set<String> seen) {
+        var program = programs.programOn(from).orElse(from);
+        return program.equals(to)
+                || seen.add(program)
+                        && programs.programs().containsKey(program)
+                        && programs.whole(program).dependsOn().orElse(List.of()).stream()
+                                .anyMatch(it -> leadsTo(programs, it, to, seen));
+    }
+
+    private void checkFailover(Binding<FailoverBound> failover) {
+        if (!hasPrograms()) {
+            problems.add(failover.place(), "'failover' requires programs");
+        } else if (failover.value().nodes().isEmpty()
+                && programs().filter(it -> ReplicaGroups.of(it).isEmpty()).isPresent()) {
+            problems.add(
+                    failover.place(),
+                    "no program has replicas that could take over; set replicas, or name the hosts"
+                            + " that may fail under failover.nodes");
+        }
+    }
+}

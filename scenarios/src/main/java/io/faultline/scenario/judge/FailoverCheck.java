@@ -1,0 +1,281 @@
+package io.faultline.scenario.judge;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.model.Kind;
+import io.faultline.model.cluster.NetworkPartitionState;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.fault.Bridge;
+import io.faultline.model.fault.Crash;
+import io.faultline.model.fault.GracefulStop;
+import io.faultline.model.fault.Isolation;
+import io.faultline.model.fault.Kill;
+import io.faultline.model.fault.NetworkSplit;
+import io.faultline.model.fault.PartialSplit;
+import io.faultline.model.fault.Pause;
+import io.faultline.model.fault.RackOutage;
+import io.faultline.model.fault.RackSplit;
+import io.faultline.model.fault.RegionOutage;
+import io.faultline.model.fault.RegionSplit;
+import io.faultline.model.fault.Restart;
+import io.faultline.model.fault.Wipe;
+import io.faultline.model.fault.ZoneOutage;
+import io.faultline.model.fault.ZoneSplit;
+import io.faultline.report.diagnosis.ProgramHistory;
+import io.faultline.report.text.Quantity;
+import io.faultline.report.verdict.Answer;
+import io.faultline.report.verdict.CheckKind;
+import io.faultline.report.verdict.Concern;
+import io.faultline.report.verdict.Judgement;
+import io.faultline.scenario.FailoverBound;
+import io.faultline.scenario.client.Clients;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Checks `expect.failover`: while no more replicas are down than the scenario allows, and nothing
+/// else is wrong, every client must get a response within a bound.
+///
+/// The time counts anew whenever another replica goes down. A period is judged only if a client had
+/// a successful call just before it, since it may otherwise still suffer from an earlier fault.
+final class FailoverCheck {
+
+    /// The faults that do nothing but take hosts down or cut them off.
+    private static final Set<String> OUTAGES =
+            Stream.of(
+                            Crash.class,
+                            Kill.class,
+                            GracefulStop.class,
+                            Pause.class,
+                            Restart.class,
+                            Wipe.class,
+                            ZoneOutage.class,
+                            RackOutage.class,
+                            RegionOutage.class,
+                            Isolation.class,
+                            NetworkSplit.class,
+                            PartialSplit.class,
+                            Bridge.class,
+                            ZoneSplit.class,
+                            RackSplit.class,
+                            RegionSplit.class)
+                    .map(Kind::name)
+                    .collect(Collectors.toUnmodifiableSet());
+
+    private final FinishedRun run;
+    private final ProgramHistory history;
+    private final FailoverBound bound;
+    private final List<List<String>> groups;
+
+    /// A period in which a tolerable set of replicas was down.
+    ///
+    /// @param previous the period before it, in which calls must have worked
+    private record Loss(Interval previous, Interval period, Set<String> down) {}
+
+    private record Wait(Loss loss, ClientStall stall) {}
+
+    private FailoverCheck(FinishedRun run, FailoverBound bound) {
+        this.run = run;
+        this.bound = bound;
+        history = run.history().programs().orElseThrow();
+        groups =
+                bound.nodes().isEmpty()
+                        ? history.setup().groups()
+                        : List.of(bound.nodes().stream().map(NodeId::name).toList());
+    }
+
+    static List<Judgement> judge(FinishedRun run) {
+        return run.expect().failover().map(it -> new FailoverCheck(run, it).judge()).stream()
+                .toList();
+    }
+
+    private Judgement judge() {
+        var declared = run.scenario().clients().map(Clients::names).orElse(Set.of());
+        var series = CallSeries.in(run.trace(), run.clients().calls(), declared, run.end().nanos());
+        var losses = losses();
+        var waits =
+                losses.stream()
+                        .map(loss -> series.stream().flatMap(it -> waits(it, loss)).toList())
+                        .toList();
+        var violation =
+                waits.stream()
+                        .flatMap(List::stream)
+                        .filter(it -> it.stall.waited() > bound.within().toNanos())
+                        .findFirst();
+        if (violation.isPresent()) {
+            return violated(violation.get());
+        }
+        var survived = waits.stream().filter(FailoverCheck::showsSurvival).toList();
+        return survived.stream()
+                .flatMap(List::stream)
+                .max(Comparator.comparingLong(it -> it.stall.waited()))
+                .map(slowest ->
+                        new Judgement(
+                                CheckKind.FAILOVER.id(),
+                                Concern.LIVENESS,
+                                Answer.HELD,
+                                "longest wait in %s: %s (%s, without %s)"
+                                        .formatted(
+                                                Quantity.count(survived.size(), "outage"),
+                                                Quantity.time(slowest.stall.waited()),
+                                                slowest.stall.series().client(),
+                                                String.join(", ", slowest.loss.down))))
+                .orElseGet(() ->
+                        new Judgement(
+                                CheckKind.FAILOVER.id(),
+                                Concern.COVERAGE,
+                                Answer.INCONCLUSIVE,
+                                whyUntested(losses)));
+    }
+
+    private String whyUntested(List<Loss> losses) {
+        return losses.isEmpty()
+                ? "there was no time when at most %s down and no other fault was active"
+                        .formatted(
+                                bound.down() == 1
+                                        ? "one replica was"
+                                        : bound.down() + " replicas were")
+                : "no outage showed a failover: calls must succeed before a fault and go on during"
+                        + " it, and it must last longer than "
+                        + Quantity.time(bound.within().toNanos());
+    }
+
+    /// Whether a call succeeded, and no client was still waiting when the replicas returned.
+    private static boolean showsSurvival(List<Wait> waits) {
+        return waits.stream()
+                        .anyMatch(it ->
+                                it.stall.ending().isResponse()
+                                        && it.stall.longest().from() >= it.loss.period.from())
+                && waits.stream()
+                        .noneMatch(it ->
+                                !it.stall.ending().isResponse()
+                                        && (it.stall.waited() >= ClientStall.NOTICEABLE
+                                                || it.stall.failed().size() > 1));
+    }
+
+    private Stream<Wait> waits(CallSeries series, Loss loss) {
+        boolean hasWorked =
+                series.attempts().stream()
+                        .anyMatch(it ->
+                                it.ending().isResponse()
+                                        && it.to() > loss.previous.from()
+                                        && it.to() <= loss.previous.to());
+        return hasWorked
+                ? ClientStall.in(
+                                series,
+                                loss.period.without(series.held()),
+                                bound.within().toNanos() / 3)
+                        .stream()
+                        .map(it -> new Wait(loss, it))
+                : Stream.empty();
+    }
+
+    private Judgement violated(Wait wait) {
+        var stall = wait.stall;
+        return new Judgement(
+                        CheckKind.FAILOVER.id(),
+                        Concern.LIVENESS,
+                        Answer.VIOLATED,
+                        Quantity.inMilliseconds(
+                                "%s had no successful %s from %s to %s, while only %s %s down (limit: %s)"
+                                        .formatted(
+                                                stall.series().client(),
+                                                stall.series().noun(),
+                                                new SimTime(stall.span().from()),
+                                                new SimTime(stall.span().to()),
+                                                String.join(", ", wait.loss.down),
+                                                wait.loss.down.size() == 1 ? "was" : "were",
+                                                Quantity.time(bound.within().toNanos()))),
+                        OptionalInt.of(
+                                stall.lastFailure()
+                                        .flatMap(it -> it.call().end())
+                                        .orElse(stall.longest().call().begin())))
+                .about(List.of(stall.series().client()));
+    }
+
+    private List<Loss> losses() {
+        var states = new TreeMap<Long, Optional<Set<String>>>();
+        for (long time : history.changes()) {
+            var state = tolerable(time);
+            if (states.isEmpty() || !continues(states.lastEntry().getValue(), state)) {
+                states.put(time, state);
+            }
+        }
+        var losses = new ArrayList<Loss>();
+        states.forEach((from, state) -> {
+            var previous = states.lowerEntry(from);
+            if (state.filter(it -> !it.isEmpty()).isPresent()
+                    && previous != null
+                    && previous.getValue().isPresent()) {
+                long to = Objects.requireNonNullElse(states.higherKey(from), run.end().nanos());
+                losses.add(
+                        new Loss(
+                                new Interval(previous.getKey(), from),
+                                new Interval(from, to),
+                                state.get()));
+            }
+        });
+        return losses;
+    }
+
+    /// A period goes on while some of its replicas return.
+    private static boolean continues(Optional<Set<String>> period, Optional<Set<String>> next) {
+        return period.equals(next)
+                || period.isPresent()
+                        && next.filter(it -> !it.isEmpty() && period.get().containsAll(it))
+                                .isPresent();
+    }
+
+    /// The hosts that are down or cut off; empty if the system need not survive its state.
+    private Optional<Set<String>> tolerable(long time) {
+        var hosts = history.hosts();
+        var down = new TreeSet<String>();
+        hosts.hosts().stream()
+                .filter(it -> !hosts.isUp(it, time) && !isAbsent(it, time))
+                .forEach(down::add);
+        history.cutAt(time)
+                .ifPresent(cut -> cut.closed().forEach(way -> down.addAll(cutOff(cut, way))));
+        boolean isTolerable =
+                hosts.faults().stream()
+                                .allMatch(it -> !it.isActive(time) || OUTAGES.contains(it.kind()))
+                        && down.stream().allMatch(this::isReplica)
+                        && groups.stream()
+                                .allMatch(it ->
+                                        it.stream().filter(down::contains).count() <= bound.down());
+        return isTolerable ? Optional.of(down) : Optional.empty();
+    }
+
+    /// A client or a job that has not begun, or has finished, is not down.
+    private boolean isAbsent(String host, long time) {
+        return !history.hosts().hasListened(host)
+                && (!history.hosts().hasStarted(host, time)
+                        || history.hosts().hasFinished(host, time));
+    }
+
+    private boolean isReplica(String host) {
+        return groups.stream().anyMatch(it -> it.contains(host)) && !history.isClient(host);
+    }
+
+    /// The side of a cut link that counts as down: the smaller one that has only replicas.
+    private List<String> cutOff(NetworkPartitionState cut, NetworkPartitionState.Way way) {
+        return Stream.of(Math.min(way.from(), way.to()), Math.max(way.from(), way.to()))
+                .map(side ->
+                        cut.sides().get(side).stream()
+                                .map(NodeId::name)
+                                .filter(history.hosts().hosts()::contains)
+                                .toList())
+                .min(
+                        Comparator.<List<String>, Boolean>comparing(
+                                        it -> !it.stream().allMatch(this::isReplica))
+                                .thenComparing(List::size))
+                .orElseThrow();
+    }
+}

@@ -1,0 +1,199 @@
+package io.faultline.scenario;
+
+import static io.faultline.scenario.LoadedServers.finding;
+import static io.faultline.scenario.LoadedServers.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.report.Result;
+import io.faultline.report.verdict.Answer;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/// Each diagnosis finds its failure in programs, with a certificate, and not in a healthy twin.
+class ProgramDiagnosesTest {
+
+    private static final String SERVER = SimpleServer.class.getName();
+
+    private static Result paused(String cost, int retries, String quiet) {
+        return run(
+                "cpu: { request: %s }".formatted(cost),
+                "timeout: 1s, retries: " + retries,
+                "rate: 2/s, arrivals: regular",
+                """
+                phases: { chaos: 10s, quiet: %s, verify: 1s }
+                faults: [{ at: 5s, for: 4s, pause: { nodes: [web] } }]
+                expect: { never: [metastable], progress: off }
+                """
+                        .formatted(quiet));
+    }
+
+    private static Answer answer(Result result, String diagnosis) {
+        return InlineRuns.judgement(result, "never " + diagnosis).answer();
+    }
+
+    @Test
+    void retriesThatOutlastTheirTriggerAreMetastable() {
+        var storm = paused("250ms", 3, "15s");
+
+        assertThat(finding(storm, "metastable").sentence()).contains("0 of ", "came too late");
+        assertThat(storm.verdict().exitCode()).isEqualTo(3);
+        var healthy = paused("250ms", 0, "15s");
+        assertThat(answer(healthy, "metastable")).isEqualTo(Answer.HELD);
+        assertThat(finding(storm, "metastable").certificate().verify(healthy.trace())).isFalse();
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("programs")
+    void aBacklogThatIsStillShrinkingIsOnlySuspected() {
+        var draining = InlineRuns.judgement(paused("450ms", 0, "20s"), "never metastable");
+
+        assertThat(draining.answer()).isEqualTo(Answer.INCONCLUSIVE);
+        assertThat(draining.finding()).contains("catching up");
+    }
+
+    @Test
+    @Tag("slow")
+    @Tag("programs")
+    void aLoadThatEndsWithTheFaultCannotShowARecovery() {
+        assertThat(answer(paused("250ms", 3, "0s"), "metastable")).isEqualTo(Answer.INCONCLUSIVE);
+    }
+
+    @ParameterizedTest
+    @Tag("slow")
+    @Tag("programs")
+    @CsvSource({"2/s, VIOLATED", "8/s, INCONCLUSIVE"})
+    void aLoadPeakIsATriggerOnlyIfItEnds(String rate, Answer answer) {
+        var result =
+                run(
+                        "cpu: { request: 250ms }",
+                        "timeout: 1s, retries: 3",
+                        "rate: 2/s, arrivals: regular, schedule: [{ at: 10s, rate: 8/s }, { at: 15s, rate: %s }]"
+                                .formatted(rate),
+                        "phases: { chaos: 20s, quiet: 20s, verify: 1s }\n"
+                                + "expect: { never: [metastable] }");
+
+        assertThat(answer(result, "metastable")).isEqualTo(answer);
+    }
+
+    private static Result restarted(String startPeriod) {
+        return InlineRuns.run(
+                """
+                programs:
+                  web:
+                    main: %s
+                    properties: { warmUp: 5000 }
+                    healthcheck: { http: /, interval: 1s, start_period: %s, restart: { base: 1s } }
+                phases: { chaos: 4s, quiet: 30s }
+                faults: [{ at: 2s, for: 1s, kill: { nodes: [web] } }]
+                expect: { never: [recovery-livelock] }
+                """,
+                SERVER, startPeriod);
+    }
+
+    @Test
+    void aLivenessProbeThatIsFasterThanTheStartIsARecoveryLivelock() {
+        assertThat(finding(restarted("0s"), "recovery-livelock{spinning}").sentence())
+                .isEqualTo(
+                        "web was stopped by its health check 5 times in a row without listening on"
+                                + " a port again");
+        assertThat(restarted("10s").verdict().exitCode()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"call %s failed, VIOLATED", "call %s returned, HELD"})
+    void electionsAreALivelockOnlyWithoutSuccessfulWrites(String outcome, Answer answer) {
+        var rounds =
+                IntStream.rangeClosed(1, 12)
+                        .mapToObj(it ->
+                                "elected, 'call %s: write x 1', '%s', sleep 3000"
+                                        .formatted(it, outcome.formatted(it)))
+                        .collect(Collectors.joining(", "));
+        var result =
+                InlineRuns.run(
+                        """
+                        programs: { member: { main: %s, arguments: [%s] } }
+                        roles: { leader: { printed: elected } }
+                        phases: { chaos: 35s }
+                        expect: { never: [recovery-livelock] }
+                        """,
+                        ScriptedProgram.class.getName(), rounds);
+
+        assertThat(answer(result, "recovery-livelock")).isEqualTo(answer);
+        assertThat(result.findings()).allMatch(it -> it.certificate().verify(result.trace()));
+    }
+
+    private static Result chained(String secondFollows) {
+        return InlineRuns.run(
+                """
+                programs:
+                  a: { main: %s }
+                  b: { like: a, properties: { follows: a } }
+                  c: { like: a, properties: { follows: %s } }
+                phases: { chaos: 6s }
+                faults: [{ at: 2s, for: 3s, kill: { nodes: [a] } }]
+                expect: { never: [cascade] }
+                """,
+                SERVER, secondFollows);
+    }
+
+    @Test
+    void hostsThatNoFaultHitAndThatFailInTurnAreACascade() {
+        assertThat(finding(chained("b"), "cascade").sentence())
+                .matches(
+                        "after the kill of a, 2 hosts that no fault had hit failed: b exited at .*,"
+                                + " then c exited at .*");
+        assertThat(answer(chained("c"), "cascade")).isEqualTo(Answer.HELD);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "for: 2s, pause: { nodes: [db1, db2] }                   | quorum-loss{transient}",
+                "kill: { nodes: [db1, db2] }                             | quorum-loss{permanent}",
+                "for: 2s, network-split: { groups: [[db1], [db2], [db3]] } |"
+                        + " quorum-loss{transient}",
+                "for: 2s, isolation: { nodes: [db1] }                    |",
+                "for: 2s, kill: { nodes: [db1, web1, web2] }             |"
+            })
+    void aClusterWithoutAConnectedMajorityHasLostItsQuorum(String fault, String label) {
+        var result =
+                InlineRuns.run(
+                        """
+                        programs:
+                          web: { main: %s, replicas: 3 }
+                          db: { like: web, replicas: 3, properties: { peer: db1 } }
+                        phases: { chaos: 5s }
+                        faults: [{ at: 1s, %s }]
+                        expect: { never: [quorum-loss] }
+                        """,
+                        SERVER, fault);
+
+        assertThat(answer(result, "quorum-loss"))
+                .isEqualTo(label == null ? Answer.HELD : Answer.VIOLATED);
+        assertThat(result.findings())
+                .allMatch(it -> it.is(label) && it.certificate().verify(result.trace()));
+    }
+
+    @Test
+    void aDiagnosisThatHasNothingToLookAtIsInconclusive() {
+        var result =
+                InlineRuns.run(
+                        "programs: { web: { main: %s } }\n"
+                                + "phases: { chaos: 1s }\n"
+                                + "expect: { never: [quorum-loss, cascade, metastable] }",
+                        SERVER);
+
+        assertThat(result.verdict().judgements())
+                .hasSize(3)
+                .allMatch(it -> it.answer() == Answer.INCONCLUSIVE);
+    }
+}
