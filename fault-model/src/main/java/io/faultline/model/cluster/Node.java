@@ -723,14 +723,14 @@ public class Node implements Host {
 
     /// As [#work], without the overhead of a slowdown.
     @NonEvent
-    public Timer compute(long nanos, int priority, Runnable call) {
+    Timer compute(long nanos, int priority, Runnable call) {
         feel(nanos);
         return processor.beside(nanos, priority, call);
     }
 
     /// How many nanoseconds of work one processor could have done since the run began.
     @NonEvent
-    public long workDone() {
+    long workDone() {
         return processor.done();
     }
 

@@ -90,6 +90,7 @@ class DocumentedCommandsTest {
                 "clusters",
                 "histories",
                 "languages",
+                "overload",
                 "services",
                 "../reference/linux"
             })

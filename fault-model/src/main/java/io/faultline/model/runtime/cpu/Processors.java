@@ -1,8 +1,8 @@
 package io.faultline.model.runtime.cpu;
 
 import io.faultline.kernel.Timer;
-import io.faultline.model.Turn;
 import io.faultline.model.cluster.Node;
+import io.faultline.model.cluster.ProcessorClock;
 import io.faultline.model.runtime.wire.ServedRequest;
 
 import java.util.Comparator;
@@ -21,6 +21,7 @@ import java.util.Set;
 public final class Processors {
 
     private final Node host;
+    private final ProcessorClock clock;
     private final CpuSettings settings;
     private final Runnable postCompletion;
     private final CpuProfile profile = new CpuProfile();
@@ -31,7 +32,7 @@ public final class Processors {
     /// The processor time that a job would have received if it had always been present.
     private double progress;
 
-    /// The node's [Node#workDone] when that was last updated.
+    /// The reading of the clock when that was last updated.
     private long updated;
 
     private long submitted;
@@ -48,6 +49,7 @@ public final class Processors {
     /// @param postCompletion posts an event of the program that calls [#complete]
     public Processors(Node host, CpuSettings settings, Runnable postCompletion) {
         this.host = host;
+        clock = new ProcessorClock(host);
         this.settings = settings;
         this.postCompletion = postCompletion;
     }
@@ -131,7 +133,7 @@ public final class Processors {
     }
 
     private void update() {
-        long now = host.workDone();
+        long now = clock.read();
         progress = jobs.isEmpty() ? 0 : progress + (now - updated) * share();
         updated = now;
     }
@@ -141,8 +143,7 @@ public final class Processors {
         timer =
                 Optional.ofNullable(jobs.peek())
                         .map(next -> (long) Math.ceil(Math.max(0, next.end - progress) / share()))
-                        .map(nanos ->
-                                host.compute(nanos, Turn.DELIVERY.ofNobody(), postCompletion));
+                        .map(nanos -> clock.after(nanos, postCompletion));
     }
 
     /// Records the real processor time of a step, which has no effect on the run.
