@@ -2,9 +2,11 @@ package io.faultline.scenario;
 
 import io.faultline.kernel.Trace;
 import io.faultline.model.Definition;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Require;
 import io.faultline.model.Setting;
 import io.faultline.report.course.Authority;
+import io.faultline.report.diagnosis.Diagnosis;
 import io.faultline.scenario.format.OptionalLimit;
 
 import java.time.Duration;
@@ -98,6 +100,16 @@ public record Expectations(
                         observed.stream().map(expected -> expected.judge(trace, phases)),
                         order.stream().map(expected -> expected.judge(trace)))
                 .toList();
+    }
+
+    /// The same expectations, which also tolerate a diagnosis unless they name it.
+    Expectations tolerating(Diagnosis diagnosis) {
+        return diagnosis.labels().anyMatch(this::names)
+                ? this
+                : RecordCopier.in(
+                        this,
+                        "tolerates",
+                        Stream.concat(tolerates.stream(), Stream.of(diagnosis.name())).toList());
     }
 
     /// Whether it forbids, requires or tolerates an occurrence.

@@ -14,6 +14,7 @@ import io.faultline.model.observation.SocketObserved.BytesReceived;
 import io.faultline.model.observation.SystemCallObserved;
 import io.faultline.model.program.Program;
 import io.faultline.model.workload.Workload;
+import io.faultline.report.diagnosis.QuorumLoss;
 import io.faultline.scenario.client.Clients;
 import io.faultline.scenario.format.Literal;
 import io.faultline.scenario.format.Pattern;
@@ -123,8 +124,24 @@ public record Scenario(
     /// What runs: the same scenario with the faults that its seed draws, if it has them drawn.
     public Scenario drawn() {
         return swarm.map(s ->
-                        RecordCopier.in(this, "faults", s.plan(this), "swarm", Optional.empty()))
+                        RecordCopier.in(
+                                this,
+                                "faults",
+                                s.plan(this),
+                                "swarm",
+                                Optional.empty(),
+                                "expect",
+                                expectedUnderSwarm()))
                 .orElse(this);
+    }
+
+    /// Random faults often take out a majority of replicas, which is no defect of the programs.
+    private Expectations expectedUnderSwarm() {
+        boolean hasCluster =
+                programs.filter(it ->
+                                ReplicaGroups.of(it).stream().anyMatch(group -> group.size() > 2))
+                        .isPresent();
+        return hasCluster ? expect.tolerating(new QuorumLoss()) : expect;
     }
 
     /// The same scenario with the warm-up of one of its runs, which lasts until its clients are

@@ -135,7 +135,8 @@ class ObservabilityTest {
                 .isEqualTo(
                         "nothing was found; not looked for: exceptions and failed assertions in"
                             + " helper; the disabled assert statements of app; deadlocks and stuck"
-                            + " threads in helper; the diagnoses of models, such as metastable");
+                            + " threads in helper; quorum-loss, cascade, metastable; the diagnoses"
+                            + " that only models have");
     }
 
     private static boolean isAccepted(String section) {
@@ -187,6 +188,8 @@ class ObservabilityTest {
                 .containsExactlyInAnyOrder(
                         "never anything",
                         "never message-lost",
+                        "never recovery-livelock",
+                        "never recovery-livelock{spinning}",
                         "never unplanned-exit",
                         "never unreached-address",
                         "eventually programs-up",

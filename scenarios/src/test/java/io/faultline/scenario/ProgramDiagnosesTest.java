@@ -183,6 +183,22 @@ class ProgramDiagnosesTest {
                 .allMatch(it -> it.is(label) && it.certificate().verify(result.trace()));
     }
 
+    @ParameterizedTest
+    @CsvSource({"anything, 1", "quorum-loss, 0"})
+    void aSwarmToleratesTheLossOfAQuorumUnlessTheScenarioNamesIt(String never, int tolerated) {
+        var scenario =
+                InlineRuns.scenario(
+                        "programs: { db: { main: %s, replicas: 3 } }\n"
+                                + "phases: { chaos: 9s }\n"
+                                + "swarm: {}\n"
+                                + "expect: { never: [%s] }",
+                        SERVER, never);
+
+        assertThat(scenario.drawn().expect().tolerates())
+                .hasSize(tolerated)
+                .allMatch("quorum-loss"::equals);
+    }
+
     @Test
     void aDiagnosisThatHasNothingToLookAtIsInconclusive() {
         var result =

@@ -29,13 +29,13 @@ public final class AttemptSeries implements Serializable {
 
     /// How an attempt ended.
     public enum Outcome {
-        /// The run ended first, or the caller's host lost power.
+        /// The run ended first.
         PENDING,
         /// The first byte of a response arrived.
         ANSWERED,
         /// The caller closed the connection, as it does after a timeout.
         ABANDONED,
-        /// The connection was refused, reset or closed by the other end.
+        /// The connection was refused, reset or closed by the other end, or the caller was killed.
         FAILED
     }
 

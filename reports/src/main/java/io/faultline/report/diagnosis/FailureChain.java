@@ -234,18 +234,7 @@ public final class FailureChain {
                                         && it.ended() >= first.sent())
                         .allMatch(it ->
                                 it.outcome() != Outcome.FAILED
-                                        && it.latency() < first.latency() / 2)
-                && timeouts.stream().anyMatch(it -> !isCallerHit(it));
-    }
-
-    /// A caller that a fault has paused or killed also abandons its attempts.
-    private boolean isCallerHit(Attempt attempt) {
-        return attempt.lateResponse().isEmpty()
-                && run.hosts().faults().stream()
-                        .anyMatch(it ->
-                                it.from() <= attempt.ended()
-                                        && attempt.sent() <= it.to()
-                                        && it.hosts().stream().anyMatch(run::isClient));
+                                        && it.latency() < first.latency() / 2);
     }
 
     private static List<List<HostFailure>> chains(List<HostFailure> failures) {

@@ -203,15 +203,18 @@ public final class ClientDriver {
         }
     }
 
-    /// Keeps the final writes of all sessions together to the client's rate.
+    /// Keeps the final writes of all sessions together to the client's rate. A few sessions cannot
+    /// exceed it, because each waits before it retries.
     private void awaitProbeTurn() throws InterruptedException {
+        long interval = (long) (1e9 / Double.parseDouble(settings.text("rate")));
+        if (settings.number("concurrency") <= RETRY.toNanos() / Math.max(1, interval)) {
+            return;
+        }
         long wait;
         synchronized (this) {
             long now = System.nanoTime();
             wait = Math.max(0, nextProbe.orElse(now) - now);
-            nextProbe =
-                    OptionalLong.of(
-                            now + wait + (long) (1e9 / Double.parseDouble(settings.text("rate"))));
+            nextProbe = OptionalLong.of(now + wait + interval);
         }
         if (wait > 0) {
             Thread.sleep(Duration.ofNanos(wait));

@@ -184,6 +184,11 @@ public class NetworkStack implements Endpoint, Sockets {
         requests = Optional.of(watcher);
     }
 
+    /// False from the moment at which a fault crashes or kills the node.
+    boolean runsPrograms() {
+        return node.isUp();
+    }
+
     Optional<RequestReader> requestReader() {
         return requests.map(RequestReader::of);
     }

@@ -295,7 +295,7 @@ final class TcpConnection implements PortTable.Holder {
     void close(boolean atOnce) {
         changed = () -> {};
         isOrphan = true;
-        attempts.ifPresent(AttemptTimer::closed);
+        attempts.ifPresent(stack.runsPrograms() ? AttemptTimer::closed : AttemptTimer::failed);
         if (isOver()) {
             return;
         }
