@@ -1,6 +1,6 @@
 """Compares real servers on loopback with simulations that use their calibrated costs.
 
-Usage: python3 compare.py FAULTLINE. It needs two cores, and Debian's apache2-bin.
+Usage: python3 compare.py FAULTLINE [SERVER]. It needs two cores, and Debian's apache2-bin.
 """
 
 import json
@@ -82,5 +82,5 @@ def compare(name, server):
 with tempfile.TemporaryDirectory() as directory:
     shutil.copytree(Path(__file__).parent, directory, dirs_exist_ok=True)
     os.chdir(directory)
-    for each in SERVERS.items():
-        compare(*each)
+    for each in sys.argv[2:] or SERVERS:
+        compare(each, SERVERS[each])

@@ -7,7 +7,7 @@ import sys
 
 class Login(BaseHTTPRequestHandler):
     def do_GET(self):
-        hashlib.pbkdf2_hmac("sha256", b"secret", b"salt", 100_000)
+        hashlib.scrypt(b"secret", salt=b"salt", n=1024, r=8, p=12)
         try:
             self.send_response(200)
             self.end_headers()

@@ -54,12 +54,12 @@ record TuningPage(
         facts.put("Seeds", report.seeds());
         facts.put("Version", report.version());
         CampaignHtml.facts(facts, html);
-        settings(html);
         for (var timeout : plan().derived()) {
             CampaignHtml.section("Latencies behind " + timeout.path(), html);
             timeout.histogram(choice().chosen().map(it -> it.cell().values().get(timeout.path())))
                     .write(html);
         }
+        settings(html);
         var curves = new SettingCurves(report, tuning);
         if (curves.areDrawn()) {
             curves.write(html);

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,6 +43,8 @@ class TuneProgramsTest {
             """
                     .formatted(escaped(Server.class), escaped(Client.class));
 
+    private static final String PING = "PING\r\n";
+
     private static final String NO_EARLY_FAILOVER =
             "lines.printed{line:/^failover/,node:client}<=1";
 
@@ -53,6 +56,7 @@ class TuneProgramsTest {
             try (var server = new ServerSocket(7000)) {
                 while (true) {
                     try (var socket = server.accept()) {
+                        socket.getInputStream().readNBytes(PING.length());
                         socket.getOutputStream().write(1);
                     }
                 }
@@ -76,6 +80,8 @@ class TuneProgramsTest {
                         try (var socket = new Socket()) {
                             socket.connect(new InetSocketAddress(server, 7000), timeout);
                             socket.setSoTimeout(timeout);
+                            socket.getOutputStream()
+                                    .write(PING.getBytes(StandardCharsets.US_ASCII));
                             socket.getInputStream().read();
                         } catch (IOException e) {
                             System.out.println("failover");
@@ -106,6 +112,45 @@ class TuneProgramsTest {
 
     private void threshold(String line) throws IOException {
         Files.writeString(folder.resolve("s.yaml"), SCENARIO + "thresholds: { " + line + " }\n");
+    }
+
+    @Test
+    void aTimeoutWithoutValuesGetsThemFromTheLatenciesOfItsAttempts() throws IOException {
+        Files.writeString(folder.resolve("s.yaml"), SCENARIO.replace("for: 700ms", "for: 70ms"));
+
+        var tuned = cli("tune", "derived", "--vary", "timeout", "--repeat", "2", "--confirm", "2");
+
+        assertThat(tuned.out())
+                .contains("2 fresh seeds cannot show a significant difference; use --confirm ")
+                .contains("values of timeout (taken as milliseconds) from client → ")
+                .containsPattern("a 99th percentile needs 1.000 attempts, .* use --repeat \\d+");
+        assertThat(folder.resolve("derived/tune.html"))
+                .content()
+                .contains("Latencies behind timeout", "current 4.000s", ">best ");
+    }
+
+    @Test
+    void aSettingThatIsNoTimeoutNeedsValues() {
+        var refused = cli("tune", "refused", "--vary", "name");
+
+        assertThat(refused.code()).isEqualTo(64);
+        assertThat(refused.err()).contains("name is 'failover'", "--vary name=A,B,C");
+    }
+
+    @Test
+    void calibrateAddsTheCostsOfServersToACopyOfTheScenario() throws IOException {
+        Files.writeString(
+                folder.resolve("s.yaml"),
+                SCENARIO.replace("primary: { main: ", "primary: # kept\n    { main: "));
+
+        var measured = Cli.run("calibrate", path("s.yaml"), "--emit", path("costs.yaml"));
+
+        assertThat(measured.code()).as(measured.out() + measured.err()).isZero();
+        assertThat(measured.out()).containsPattern("primary +PING +\\d+ ").doesNotContain("backup");
+        assertThat(folder.resolve("costs.yaml"))
+                .content()
+                .contains("# kept\n    { cpu: { cores: 1, start: ");
+        assertThat(Cli.run("run", path("costs.yaml"), "--out", path("costs")).code()).isZero();
     }
 
     @Test
