@@ -43,6 +43,8 @@ class FailoverTest {
             value = {
                 "{ at: 2s, for: 6s, isolation: { nodes: [web1] } }   | VIOLATED",
                 "{ at: 2s, for: 6s, kill: { nodes: [web1] } }        | HELD",
+                "{ at: 2s, for: 6s, kill: { nodes: [web1] } }, { at: 1s, for: 8s, disk-full: {"
+                        + " nodes: [web2] } } | HELD",
                 "{ at: 2s, for: 6s, pause: { nodes: [web] } }        | INCONCLUSIVE",
                 "{ at: 2s, for: 6s, isolation: { nodes: [users] } }  | INCONCLUSIVE",
                 "{ at: 2s, for: 2500ms, pause: { nodes: [web1] } }   | INCONCLUSIVE",

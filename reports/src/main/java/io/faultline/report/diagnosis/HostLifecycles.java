@@ -9,6 +9,7 @@ import io.faultline.model.fault.FaultedHosts;
 import io.faultline.model.fault.Restart;
 import io.faultline.model.observation.Observed.FaultHealed;
 import io.faultline.model.observation.Observed.FaultInjected;
+import io.faultline.model.observation.Observed.FaultTookEffect;
 import io.faultline.model.observation.Observed.NodeCrashed;
 import io.faultline.model.observation.Observed.NodePaused;
 import io.faultline.model.observation.Observed.NodeRestarted;
@@ -39,6 +40,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /// When each program of a run started, became ready, was paused and ended, and when faults were
 /// active. All times are nanoseconds.
@@ -90,7 +92,7 @@ public final class HostLifecycles {
         }
     }
 
-    /// One injection of a fault.
+    /// One injection of a fault that took effect.
     ///
     /// @param to [Long#MAX_VALUE] if it never ended
     /// @param hosts those that it hit; empty for a fault of the network
@@ -136,6 +138,11 @@ public final class HostLifecycles {
                 default -> readNode(entry);
             }
         }
+        faults.keySet()
+                .retainAll(
+                        trace.all(FaultTookEffect.class)
+                                .map(InjectionId::of)
+                                .collect(Collectors.toSet()));
     }
 
     private void inject(FaultInjected fault, Trace.Entry entry, List<String> hosts) {

@@ -9,6 +9,7 @@ import io.faultline.report.text.Printable;
 import io.faultline.report.text.Quantity;
 import io.faultline.scenario.Programs;
 import io.faultline.scenario.Scenario;
+import io.faultline.scenario.campaign.BaselineFailure;
 import io.faultline.scenario.campaign.TextColumns;
 import io.faultline.scenario.format.Durations;
 import io.faultline.scenario.format.Parameters;
@@ -22,7 +23,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
@@ -51,14 +51,7 @@ public record CpuCalibration(SequencedMap<String, Costs> costs) {
     /// The scenario to measure: without faults, checks or declared costs, so that requests overlap
     /// as little as possible.
     public static Scenario unloaded(Scenario scenario) {
-        return RecordCopier.in(
-                        scenario.withoutParams(),
-                        "faults",
-                        List.of(),
-                        "swarm",
-                        Optional.empty(),
-                        "thresholds",
-                        Map.of())
+        return BaselineFailure.withoutFaults(scenario)
                 .withPrograms(programs -> {
                     var free = new LinkedHashMap<>(programs.programs());
                     free.replaceAll((_, it) -> RecordCopier.in(it, "cpu", Optional.empty()));

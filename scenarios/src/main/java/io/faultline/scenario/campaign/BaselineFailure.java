@@ -63,7 +63,8 @@ public record BaselineFailure(Scenario scenario, String finding, boolean isViola
                                                                 calm, sentence(it), false))));
     }
 
-    private static Scenario withoutFaults(Scenario scenario) {
+    /// The same scenario without faults and thresholds.
+    public static Scenario withoutFaults(Scenario scenario) {
         return RecordCopier.in(
                 scenario.withoutParams(),
                 "faults",
