@@ -2,7 +2,7 @@
 # Remedy: --set retries=0
 apiVersion: faultline/v2
 name: retry-storm
-about: after a short pause, retries keep a service overloaded for good
+about: after a short pause, retries keep a service permanently overloaded
 params: { retries: 3 }
 programs:
   web:

@@ -4,7 +4,7 @@ import io.faultline.kernel.Timer;
 import io.faultline.model.Turn;
 
 /// A clock that counts the work of one of a node's processors. It runs slowly while the node is
-/// slow, and stands still while it is paused.
+/// slow, and stops while it is paused.
 public record ProcessorClock(Node node) {
 
     /// The nanoseconds of work that the processor could have done since the run began.

@@ -18,7 +18,7 @@ import java.util.Set;
 /// @param loadEnds when each declared client stops its load
 /// @param hasLoadSchedule whether the rate of a declared client changes
 /// @param progress the scenario's own bound on recovery
-/// @param expectsProgress false if the scenario says that calls may fail for good
+/// @param expectsProgress false if the scenario says that calls may fail permanently
 /// @param named the diagnoses that the scenario forbids or requires
 /// @param cuts the network partitions
 public record ProgramSetup(

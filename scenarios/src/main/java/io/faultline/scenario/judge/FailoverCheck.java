@@ -44,8 +44,8 @@ import java.util.stream.Stream;
 /// Checks `expect.failover`: while no more replicas are down than the scenario allows, and nothing
 /// else is wrong, every client must get a response within a bound.
 ///
-/// The time counts anew whenever another replica goes down. A period is judged only if a client had
-/// a successful call just before it, since it may otherwise still suffer from an earlier fault.
+/// The timer restarts whenever another replica goes down. A period is judged only if a client had a
+/// successful call just before it, since it may otherwise still suffer from an earlier fault.
 final class FailoverCheck {
 
     /// The faults that do nothing but take hosts down or cut them off.

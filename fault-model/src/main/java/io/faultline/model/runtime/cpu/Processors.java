@@ -16,7 +16,7 @@ import java.util.Set;
 ///
 /// A thread that has read a request owes its cost, and does not continue until that is done. As
 /// under Linux's fair scheduler, all such threads progress at once: each has a whole processor
-/// while there are enough, and an equal share otherwise (processor sharing). Work stands still
+/// while there are enough, and an equal share otherwise (processor sharing). Work is suspended
 /// while the node is paused, and takes longer while it is slow.
 public final class Processors {
 
