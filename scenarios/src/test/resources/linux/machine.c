@@ -5,6 +5,7 @@
 #include <signal.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <unistd.h>
 #include <x86intrin.h>
 
@@ -57,6 +58,24 @@ static int owner_dies(int protocol) {
     return pthread_mutex_lock(&robust) == EOWNERDEAD && !pthread_mutex_consistent(&robust) && !pthread_mutex_unlock(&robust);
 }
 
+/* Calls `cpuid; ret`. The first instruction ends a page, and faults unless that is executable. */
+static void cpuid(unsigned leaf, int protection, unsigned *b, unsigned *c) {
+    char *pages = mmap(NULL, 8192, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+    memcpy(pages + 4094, "\x0f\xa2\xc3", 3);
+    mprotect(pages, 4096, protection);
+    mprotect(pages + 4096, 4096, PROT_READ | PROT_EXEC);
+    *c = 0;
+    __asm__ volatile("call *%3" : "+a"(leaf), "=b"(*b), "+c"(*c) : "S"(pages + 4094) : "rdx", "memory");
+}
+
+static void describe_processor(int protection) {
+    unsigned brand, features, structured, unused;
+    cpuid(1, protection, &brand, &features);
+    cpuid(7, protection, &structured, &unused);
+    printf("processor %u, avx2 %u, rdrand %u, rdseed %u, avx512f %u\n", brand >> 24, structured >> 5 & 1, features >> 30 & 1,
+           structured >> 18 & 1, structured >> 16 & 1);
+}
+
 int main(int count, char **arguments) {
     const char *step = arguments[count - 1];
     if (!strcmp(step, "count-on-stack")) {
@@ -80,6 +99,10 @@ int main(int count, char **arguments) {
             pthread_mutex_unlock(&mutex);
         }
         printf("%ld rounds\n", rounds);
+    } else if (!strcmp(step, "trap-cpuid")) {
+        describe_processor(PROT_READ);
+    } else if (!strcmp(step, "cpuid")) {
+        describe_processor(PROT_READ | PROT_EXEC);
     } else if (!strcmp(step, "read-counter") && !read_counter()) {
         return 1;
     } else if (!strcmp(step, "owner-dies") && !(owner_dies(PTHREAD_PRIO_NONE) && owner_dies(PTHREAD_PRIO_INHERIT))) {

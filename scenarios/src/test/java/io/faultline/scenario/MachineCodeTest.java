@@ -1,6 +1,9 @@
 package io.faultline.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.faultline.supervisor.ptrace.RealMachine;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -87,5 +90,20 @@ class MachineCodeTest {
     void theDynamicLinkerCanBeAFileOfTheProject() {
         assertThat(ServerScenarios.printed(run("relinked", "nothing"), "app"))
                 .containsExactly("ended");
+    }
+
+    /// Any fault at the instruction looks like the trap, so this works on every machine.
+    @Test
+    void aTrappedCpuidDescribesTheFixedProcessor() {
+        assertThat(ServerScenarios.printed(run("machine", "trap-cpuid"), "app"))
+                .containsExactly("processor 0, avx2 1, rdrand 0, rdseed 0, avx512f 0", "ended");
+    }
+
+    @Test
+    void everyCpuidIsTrappedWhereTheMachineCanDoThat() {
+        assumeTrue(RealMachine.current().trapsCpuid(), "this machine cannot trap cpuid");
+
+        assertThat(ServerScenarios.printed(run("machine", "cpuid"), "app"))
+                .containsExactly("processor 0, avx2 1, rdrand 0, rdseed 0, avx512f 0", "ended");
     }
 }

@@ -52,10 +52,15 @@ final class Processes {
         return coroutines.drive(this::drive, this::endIfStuck);
     }
 
+    ResidentThread acquireResidentThread() {
+        return coroutines.acquireResidentThread();
+    }
+
     private Ending drive() {
         simulation.bind();
         ending = null;
         while (true) {
+            coroutines.beforeResume();
             if (next == null) {
                 next = simulation.next();
             }

@@ -879,6 +879,10 @@ public final class Simulation {
         };
     }
 
+    ResidentThread acquireResidentThread() {
+        return processes.acquireResidentThread();
+    }
+
     /// Makes this the simulation of the calling thread.
     void bind() {
         CURRENT.set(this);

@@ -4,8 +4,7 @@ package io.faultline.jdk;
 /// native call. The message names the calling line and suggests a workaround.
 public final class Refusal {
 
-    private static final StackWalker FRAMES = StackWalker.getInstance();
-
+    // No static initialiser: the JVM uses this class before it has linked those of an AOT cache.
     private Refusal() {}
 
     /// Called before each native JDK method that is not known to be harmless. Aborts the run if the
@@ -30,10 +29,11 @@ public final class Refusal {
 
     private static void refuse(SimulatedJvm jvm, String what) {
         var place =
-                FRAMES.walk(frames ->
-                        frames.map(StackWalker.StackFrame::toStackTraceElement)
-                                .filter(StuckThreads::isOfProgram)
-                                .findFirst());
+                StackWalker.getInstance()
+                        .walk(frames ->
+                                frames.map(StackWalker.StackFrame::toStackTraceElement)
+                                        .filter(StuckThreads::isOfProgram)
+                                        .findFirst());
         jvm.refuse(place.map(StackTraceElement::toString).orElse("the JDK") + " " + what);
     }
 

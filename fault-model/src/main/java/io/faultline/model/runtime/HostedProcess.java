@@ -161,6 +161,11 @@ abstract class HostedProcess extends Guest {
         new Annotation<>(entry, value).addTo(Simulation.current("a program").trace());
     }
 
+    /// The steps count as done, until the host is wiped.
+    void skipSteps() {
+        stepsDone = lifetime.steps;
+    }
+
     boolean isAskedToStop() {
         return isTerminated || host().isLeaving();
     }

@@ -2,6 +2,7 @@ package io.faultline.model.runtime;
 
 import io.faultline.supervisor.NativeCommand;
 import io.faultline.supervisor.file.FileTemplate;
+import io.faultline.supervisor.file.PythonBytecode;
 
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,8 @@ public record NativeLaunch(
         FileTemplate template,
         Map<String, String> defaults,
         Optional<SocketFilter.Factory> filter,
-        List<NativeCommand> before) {
+        List<NativeCommand> before,
+        PythonBytecode.Compiler compiler) {
     public static final int SIGINT = 2;
     public static final int SIGTERM = 15;
 
@@ -32,6 +34,14 @@ public record NativeLaunch(
 
     /// A plain command.
     public NativeLaunch(NativeCommand command) {
-        this(command, command, SIGTERM, FileTemplate.EMPTY, Map.of(), Optional.empty(), List.of());
+        this(
+                command,
+                command,
+                SIGTERM,
+                FileTemplate.EMPTY,
+                Map.of(),
+                Optional.empty(),
+                List.of(),
+                PythonBytecode.Compiler.NONE);
     }
 }

@@ -1,6 +1,7 @@
 package io.faultline.model.runtime;
 
 import io.faultline.kernel.PostedEvent;
+import io.faultline.kernel.ResidentThread;
 import io.faultline.kernel.Simulation;
 import io.faultline.kernel.entity.Kronos;
 import io.faultline.kernel.random.RandomStream;
@@ -31,7 +32,9 @@ final class NativePlatform implements SimulatedHost {
     private final Node node;
     private final ThreadWakeups wakeups;
     private final RandomStream random;
+    private final RandomStream preemption;
     private final long nanoTimeOrigin;
+    private final ResidentThread tracer = ResidentThread.acquire();
 
     NativePlatform(SupervisedProcess process, Duration stepTime) {
         this.process = process;
@@ -43,6 +46,7 @@ final class NativePlatform implements SimulatedHost {
                         stepTime.toNanos(),
                         Optional.of(process.processors()));
         random = Kronos.random("program/" + process);
+        preemption = Kronos.random("preemption/" + process);
         nanoTimeOrigin = node.nanoTimeOrigin();
     }
 
@@ -96,6 +100,11 @@ final class NativePlatform implements SimulatedHost {
     }
 
     @Override
+    public long schedulingRandom() {
+        return preemption.nextLong();
+    }
+
+    @Override
     public void schedule(long nanos, Runnable step) {
         wakeups.schedule(nanos, () -> post(step));
     }
@@ -121,8 +130,13 @@ final class NativePlatform implements SimulatedHost {
     }
 
     @Override
-    public Runnable bind(Runnable work) {
-        return Simulation.current("a program").bound(work);
+    public void onTracer(Runnable task) {
+        tracer.run(task);
+    }
+
+    @Override
+    public void releaseTracer() {
+        tracer.release();
     }
 
     @Override

@@ -5,10 +5,12 @@ import io.faultline.model.OwnActor;
 import io.faultline.model.World;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.runtime.disk.FileSystemModel;
+import io.faultline.supervisor.file.HostFiles;
 
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +36,8 @@ public record NativeSpec(
         Optional<Instant> startDate,
         NodeId firstReplica,
         Map<String, NativeLaunch> versions,
-        List<String> allowedUnsupported)
+        List<String> allowedUnsupported,
+        Optional<SetupResult> setup)
         implements OwnActor {
     /// Defines a program that starts with the run, and is not restarted if it exits.
     public NativeSpec(NodeId node, NativeLaunch launch, Path folder) {
@@ -49,7 +52,8 @@ public record NativeSpec(
                 Optional.empty(),
                 node,
                 Map.of(),
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     @Override
@@ -65,6 +69,15 @@ public record NativeSpec(
     /// Ends the real processes of a run that is over.
     public static void discardProcesses(World world) {
         processes(world).forEach(SupervisedProcess::discard);
+    }
+
+    /// The files of each native host that has started, in the order of the hosts.
+    public static Map<NodeId, HostFiles> files(World world) {
+        var all = new LinkedHashMap<NodeId, HostFiles>();
+        processes(world)
+                .forEach(process ->
+                        process.files().ifPresent(it -> all.put(process.host().id(), it)));
+        return all;
     }
 
     private static Stream<SupervisedProcess> processes(World world) {

@@ -1,6 +1,7 @@
 package io.faultline.model.runtime;
 
 import io.faultline.kernel.entity.Entity;
+import io.faultline.kernel.entity.Kronos;
 import io.faultline.kernel.entity.NonEvent;
 import io.faultline.linux.Sockets;
 import io.faultline.model.World;
@@ -61,13 +62,15 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
         root = Path.of(FileTree.canonical(spec.folder().toString()));
         memory = root.resolveSibling("." + root.getFileName()).resolve("shm");
         spec.startDate().ifPresent(startDate()::set);
+        spec.setup().ifPresent(_ -> skipSteps());
     }
 
     @Override
     void launch(int start, OptionalInt step) {
         if (files == null) {
-            files = new HostFiles(root, memory, launch.template());
+            files = new HostFiles(root, memory, launch.template(), launch.compiler());
             disks.completeBeforeCopy(spec.node().name(), files::copyAll);
+            spec.setup().ifPresent(this::restore);
         }
         FileTree.empty(memory);
         platform = new NativePlatform(this, spec.stepTime());
@@ -89,6 +92,18 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
                                 : start == 1 ? launch.first() : launch.again(),
                         files,
                         defaults);
+    }
+
+    @NonEvent
+    private void restore(SetupResult setup) {
+        FileTree.empty(root);
+        files.restore(setup.files());
+        setup.observations().forEach(Kronos::observe);
+    }
+
+    /// Empty before the first start.
+    Optional<HostFiles> files() {
+        return Optional.ofNullable(files);
     }
 
     Sockets sockets() {

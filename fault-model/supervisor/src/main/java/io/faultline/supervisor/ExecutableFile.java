@@ -55,6 +55,8 @@ record ExecutableFile(
                                     .split("\n", 2)[0]
                                     .replaceAll("^[ \t]+|[ \t]+$", "")
                                     .split("[ \t]+", 2)));
+            // Installers write the real path of the interpreter into their scripts.
+            leading.set(0, kernel.mounts().name(leading.getFirst()));
         }
         throw new ErrnoException(Errno.ELOOP);
     }
@@ -68,15 +70,14 @@ record ExecutableFile(
                     boolean isReal =
                             interpreter.path().startsWith("/")
                                     && linker.name().equals(linker.real());
-                    return isReal
-                            ? Optional.empty()
-                            : Optional.of(
+                    return Optional.of(
                                     read(
                                             kernel,
                                             linker,
                                             _ ->
                                                     new GuestLauncher.Relink(
-                                                            linker.real(), interpreter::replace)));
+                                                            linker.real(), interpreter::replace)))
+                            .filter(_ -> !isReal);
                 });
     }
 

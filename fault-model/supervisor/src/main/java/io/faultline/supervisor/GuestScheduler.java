@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /// The deterministic scheduler of a host's native threads. It runs one thread at a time, until the
 /// thread blocks or is preempted at a system call by a seeded random choice. Each such step is a
@@ -36,7 +37,7 @@ final class GuestScheduler {
     private static final int MOST_COUNTING_SLEEPS = 164;
 
     private final Kernel kernel;
-    private final Consumer<Runnable> tracer;
+    private final UnaryOperator<Runnable> entry;
     private final SpinDetector spins;
     private final ProcessorAffinity affinity;
 
@@ -50,12 +51,12 @@ final class GuestScheduler {
 
     /// The real threads behind the steps.
     ///
-    /// @param tracer runs its argument on the tracer thread
-    record Tracing(Consumer<Runnable> tracer, SpinDetector spins, ProcessorAffinity affinity) {}
+    /// @param entry wraps kernel code, so that an event can run it
+    record Tracing(UnaryOperator<Runnable> entry, SpinDetector spins, ProcessorAffinity affinity) {}
 
     GuestScheduler(Kernel kernel, Tracing tracing) {
         this.kernel = kernel;
-        tracer = tracing.tracer;
+        entry = tracing.entry;
         spins = tracing.spins;
         affinity = tracing.affinity;
     }
@@ -67,11 +68,11 @@ final class GuestScheduler {
         blocked.clear();
     }
 
-    /// Runs an action on the tracer thread after some time on the guests' clock.
+    /// Runs an action after some time on the guests' clock.
     ///
     /// @return cancels it
     Runnable after(long nanos, Runnable action) {
-        return kernel.host().after(kernel.clock().lead() + nanos, () -> tracer.accept(action));
+        return kernel.host().after(kernel.clock().lead() + nanos, entry.apply(action));
     }
 
     /// Schedules a thread's next step. A blocked thread retries its call.
@@ -86,7 +87,10 @@ final class GuestScheduler {
         forget(thread);
         thread.isScheduled = true;
         busy++;
-        Runnable step = () -> tracer.accept(() -> step(thread));
+        if (thread.step == null) {
+            thread.step = entry.apply(() -> step(thread));
+        }
+        var step = thread.step;
         if (thread.owedWork > 0) {
             thread.endWork = kernel.host().compute(thread.owedWork, step);
             thread.owedWork = 0;
@@ -159,7 +163,9 @@ final class GuestScheduler {
                         : OptionalLong.empty();
         thread.isScheduled = false;
         measure(thread.process);
-        delay.ifPresent(nanos -> schedule(thread, nanos));
+        if (delay.isPresent()) {
+            schedule(thread, delay.getAsLong());
+        }
         busy--;
         if (busy == 0) {
             kernel.host().idle();
@@ -199,11 +205,14 @@ final class GuestScheduler {
                     && thread.tracee.emulateTimestampRead(kernel.clock().monotonic())) {
                 kernel.clock().advance(TIMESTAMP_NANOS);
                 kernel.segfaults().restore(thread);
+            } else if (stop.signal() == SignalDelivery.SIGSEGV && thread.tracee.emulateCpuid()) {
+                kernel.segfaults().restore(thread);
+                continue;
             } else {
                 signal = kernel.signals().arrived(thread, stop.signal());
                 continue;
             }
-            if (Long.remainderUnsigned(kernel.host().random(), PREEMPT_EVERY) == 0) {
+            if (Long.remainderUnsigned(kernel.host().schedulingRandom(), PREEMPT_EVERY) == 0) {
                 return OptionalLong.of(0);
             }
         }

@@ -33,6 +33,9 @@ final class GuestThread {
     /// Ends the work that it is doing; else null.
     Runnable endWork;
 
+    /// Runs its next step. It is created once, because steps are frequent.
+    Runnable step;
+
     /// Whether a step of it is posted or running.
     boolean isScheduled;
 

@@ -12,8 +12,8 @@ import java.util.TreeMap;
 /// Linux program as the first process of a simulated host.
 ///
 /// @param arguments beginning with the path of the executable
-/// @param installations real directories that guests can read under their real names, besides the
-///   operating system's
+/// @param installations real directories that guests can read, under the names that
+///   [io.faultline.supervisor.file.Installations] gives them
 /// @param directory its working directory
 /// @param spinLimit how much real processor time a thread may use between two system calls
 public record NativeCommand(

@@ -77,6 +77,9 @@ record PathCalls(Kernel kernel) {
             return call.process.descriptors.add(special.get(), flags);
         }
         kernel.systemFiles().refuseIfUnlisted(call.process, location);
+        if (!creates && (flags & OpenFlags.ACCESS_MODE) == OpenFlags.READ_ONLY) {
+            location = kernel.files().withBytecode(location, call.process.executable);
+        }
         ErrnoException.failIf(creates && path.path().endsWith("/"), Errno.EISDIR);
         var fifo =
                 !(creates && OpenFlags.has(flags, OpenFlags.EXCLUSIVE))

@@ -4,9 +4,9 @@ import io.faultline.supervisor.amd64.Abi;
 import io.faultline.supervisor.amd64.SystemCall;
 import io.faultline.supervisor.ptrace.SharedPages;
 
-/// Keeps a guest's `SIGSEGV` handler safe from the trap of `rdtsc`. That trap is a `SIGSEGV`, and
-/// if the signal is blocked, Linux unblocks it and resets the handler before the supervisor can
-/// intervene (`force_sig_info_to_task`).
+/// Keeps a guest's `SIGSEGV` handler safe from the traps of `rdtsc` and `cpuid`. Such a trap is a
+/// `SIGSEGV`, and if the signal is blocked, Linux unblocks it and resets the handler before the
+/// supervisor can intervene (`force_sig_info_to_task`).
 record SegfaultHandlers(Kernel kernel) {
     /// The size of the kernel's `struct sigaction`, and the offset of its flags.
     private static final int ACTION_SIZE = 32;

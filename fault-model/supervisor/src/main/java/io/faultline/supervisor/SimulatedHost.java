@@ -18,8 +18,12 @@ public interface SimulatedHost {
     /// The real-time clock, in nanoseconds since 1970.
     long epochNanos();
 
-    /// 64 random bits, determined by the run's seed.
+    /// 64 random bits for a guest, determined by the run's seed.
     long random();
+
+    /// The same for the scheduler, from another stream. So the bytes that guests get do not depend
+    /// on how many system calls they have made.
+    long schedulingRandom();
 
     /// Schedules a thread's step after a delay plus a small seeded jitter.
     void schedule(long nanos, Runnable step);
@@ -41,9 +45,11 @@ public interface SimulatedHost {
     /// Reports real processor time that guests have used.
     void measured(long nanos);
 
-    /// Wraps the work of another thread, so that it can call these methods while an event waits for
-    /// it.
-    Runnable bind(Runnable work);
+    /// Runs a task on the one platform thread that traces the host's guests, until
+    /// [#releaseTracer].
+    void onTracer(Runnable task);
+
+    void releaseTracer();
 
     Sockets sockets();
 

@@ -20,15 +20,26 @@ final class SpinDetector {
     /// Linux counts in ticks of 10 ms, so this is the least that proves that the thread has run.
     private static final Duration FIRST_PROBE = Duration.ofMillis(20);
 
+    /// About ten times the cost of a single step.
+    private static final Duration COMPUTED_PER_STEP = Duration.ofNanos(250_000);
+
     private final Duration limit;
 
     /// The thread that runs its own code now, or null.
     private GuestThread running;
 
     private long runs;
+    private long seenRun;
     private long watchedRun;
     private Duration usedBefore = Duration.ZERO;
     private Duration nextProbe = FIRST_PROBE;
+
+    /// How long the thread had computed when its stop was requested.
+    private Duration computed = Duration.ZERO;
+
+    /// The longest cycle that was found on this host, in instructions.
+    private int knownCycle;
+
     private boolean isStopRequested;
     private boolean isAtLimit;
     private boolean hasKilled;
@@ -74,7 +85,8 @@ final class SpinDetector {
         if (!thread.countingLoop.isEmpty()) {
             return probe.staysIn(thread.countingLoop);
         }
-        if (probe.findCycle()) {
+        if (probe.findCycle(longestCycle(thread))) {
+            knownCycle = Math.max(knownCycle, probe.cycleLength());
             return true;
         }
         thread.countingLoop =
@@ -83,6 +95,17 @@ final class SpinDetector {
                         .findFirst()
                         .orElseGet(() -> isAtLimit() ? probe.findLoop() : Set.of());
         return !thread.countingLoop.isEmpty();
+    }
+
+    /// Single steps are slow, so a probe gets a tenth of the time that the thread has computed for.
+    /// A longer cycle is found by a later probe, which makes no difference to the run.
+    private synchronized int longestCycle(GuestThread thread) {
+        return thread.spins > 0 || isAtLimit
+                ? SpinProbe.LONGEST
+                : Math.clamp(
+                        computed.dividedBy(COMPUTED_PER_STEP),
+                        Math.min(knownCycle + 1, SpinProbe.LONGEST),
+                        SpinProbe.LONGEST);
     }
 
     /// A thread makes a system call. If it had given way in a loop with a counter, that loop has
@@ -107,9 +130,12 @@ final class SpinDetector {
         return wasRequested;
     }
 
-    /// Called periodically by the thread that waits for the tracer.
+    /// Called periodically by the watchdog. Most runs are over before the next call, so only the
+    /// second call in a run reads its processor time.
     synchronized void check() {
-        if (running != null) {
+        if (runs != seenRun) {
+            seenRun = runs;
+        } else if (running != null) {
             ProcessHandle.of(running.process.leader.tid()).ifPresent(this::check);
         }
     }
@@ -129,6 +155,7 @@ final class SpinDetector {
         } else if (!isAtLimit && (isOver || used.compareTo(nextProbe) >= 0)) {
             isAtLimit = isOver;
             nextProbe = isOver ? used.plus(FIRST_PROBE) : used.multipliedBy(2);
+            computed = used;
             isStopRequested = true;
             running.tracee.requestStop();
         }

@@ -7,7 +7,7 @@ import io.faultline.supervisor.ptrace.GuestLauncher;
 import io.faultline.supervisor.ptrace.ProcessorAffinity;
 import io.faultline.supervisor.ptrace.RealSystem;
 import io.faultline.supervisor.ptrace.SharedPages;
-import io.faultline.supervisor.ptrace.TracerThread;
+import io.faultline.supervisor.ptrace.Watchdog;
 
 import java.util.List;
 import java.util.Map;
@@ -15,12 +15,16 @@ import java.util.Optional;
 import java.util.function.IntConsumer;
 
 /// Runs a simulated host's unmodified Linux processes under `ptrace`, in virtual time. It starts
-/// the first process and serves all system calls from a simulated kernel on a tracer thread. An
-/// instance lasts for one boot of the host; its processes end together, as in a container.
+/// the first process and serves all system calls from a simulated kernel. An instance lasts for one
+/// boot of the host; its processes end together, as in a container.
+///
+/// Linux accepts `ptrace` requests only from the thread that has attached, and kills the guests
+/// when that thread ends. So all kernel code runs [on the tracer][SimulatedHost#onTracer].
 public final class Supervisor {
-    private final ProcessorAffinity affinity = new ProcessorAffinity();
-    private final TracerThread tracer;
+    private final SimulatedHost host;
+    private final Runnable stopWatching;
     private final NativeCommand command;
+    private ProcessorAffinity affinity;
     private Kernel kernel;
     private boolean isClosed;
 
@@ -34,13 +38,15 @@ public final class Supervisor {
             Map<String, String> defaults) {
         this.command = command;
         var spins = new SpinDetector(command.spinLimit());
-        tracer = new TracerThread("supervisor of " + host.name(), host::bind, spins::check);
+        this.host = host;
+        stopWatching = Watchdog.watch(spins::check);
         try {
-            tracer.run(() -> {
+            onTracer(() -> {
+                affinity = ProcessorAffinity.acquire();
                 kernel =
                         new Kernel(
                                 host,
-                                new GuestScheduler.Tracing(this::enter, spins, affinity),
+                                new GuestScheduler.Tracing(this::entering, spins, affinity),
                                 command,
                                 files,
                                 defaults);
@@ -73,19 +79,32 @@ public final class Supervisor {
         }
     }
 
-    /// Runs kernel code on the tracer thread, unless the processes have ended.
-    private void enter(Runnable action) {
+    private Runnable entering(Runnable action) {
+        Runnable task =
+                () -> {
+                    kernel.clock().synchronize();
+                    action.run();
+                };
+        return () -> enter(task);
+    }
+
+    /// Runs kernel code, unless the processes have ended.
+    private void enter(Runnable task) {
         if (!isClosed) {
-            affinity.during(() ->
-                    tracer.run(() -> {
-                        kernel.clock().synchronize();
-                        action.run();
-                    }));
+            onTracer(task);
             var code = kernel.processes().exitCode();
             if (code.isPresent() && !isClosed) {
                 kill();
-                kernel.host().exited(code.getAsInt());
+                host.exited(code.getAsInt());
             }
+        }
+    }
+
+    private void onTracer(Runnable task) {
+        try {
+            host.onTracer(task);
+        } catch (RealSystem.ExhaustedException e) {
+            host.abort(e.getMessage());
         }
     }
 
@@ -142,11 +161,19 @@ public final class Supervisor {
     private void close(boolean isSimulated) {
         if (!isClosed) {
             isClosed = true;
-            tracer.runLast(() -> {
-                if (kernel != null) {
-                    kernel.close(isSimulated);
-                }
-            });
+            stopWatching.run();
+            try {
+                host.onTracer(() -> {
+                    if (affinity != null) {
+                        affinity.release();
+                    }
+                    if (kernel != null) {
+                        kernel.close(isSimulated);
+                    }
+                });
+            } finally {
+                host.releaseTracer();
+            }
         }
     }
 }

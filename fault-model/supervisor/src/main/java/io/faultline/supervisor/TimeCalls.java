@@ -97,7 +97,7 @@ record TimeCalls(Kernel kernel) {
     }
 
     long nanosleep(InterceptedCall call) {
-        return sleep(call.timeout(call.timespec(call.arg(0))), call.arg(1));
+        return sleep(call.isRetry() ? call : call.timeout(call.timespec(call.arg(0))), call.arg(1));
     }
 
     long clockNanosleep(InterceptedCall call) {
@@ -109,8 +109,10 @@ record TimeCalls(Kernel kernel) {
     }
 
     private long sleep(InterceptedCall call, long remaining) {
-        call.whenInterrupted =
-                () -> call.writeTimespec(remaining, kernel.clock().remaining(call.deadline));
+        if (remaining != 0) {
+            call.whenInterrupted =
+                    () -> call.writeTimespec(remaining, kernel.clock().remaining(call.deadline));
+        }
         return call.await(null, InterceptedCall.OnSignal.FAIL);
     }
 

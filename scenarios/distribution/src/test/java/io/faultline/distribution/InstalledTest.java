@@ -8,6 +8,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -71,6 +73,49 @@ class InstalledTest {
         var moved = Files.move(home, folder.resolve("moved"));
         output(folder, moved.resolve("faultline").toString(), "run", "failures/gray-failure-fixed");
         processesAbout(stored).forEach(process -> process.onExit().join());
+    }
+
+    /// With the caches, a Java client runs in the linked JDK, and the shell alone in the command's
+    /// JVM.
+    @ParameterizedTest
+    @Tag("slow")
+    @Tag("commands")
+    @ValueSource(booleans = {false, true})
+    void neitherItsCachesNorTheLocaleAndUmaskChangeARunOfPrograms(boolean withJava)
+            throws Exception {
+        var project = Files.createDirectory(folder.resolve("project"));
+        Files.writeString(
+                project.resolve("Drivers.java"),
+                "void main() { IO.println(java.sql.DriverManager.drivers().count() + \" \" + new"
+                        + " Object().hashCode()); }");
+        Files.writeString(
+                project.resolve("app.yaml"),
+                """
+                apiVersion: faultline/v2
+                name: app
+                programs:
+                  shell: { command: [sh, -c, "ls -l . /; for n in 1 2 3 4; do touch r\\u00e9sum\\u00e9$$n; done; sleep 9"] }
+                  %s
+                phases: { chaos: 5s }
+                faults: [{ at: 1s, for: 1s, crash: { nodes: [shell] } }]
+                """
+                        .formatted(withJava ? "java: { main: Drivers.java }" : ""));
+        var run =
+                "exec '"
+                        + home.resolve("faultline")
+                        + "' run app.yaml --json --out ../out 2>/dev/null";
+        environment.remove("CI");
+
+        var first = output(project, "sh", "-c", "umask 077; export LC_ALL=C; " + run);
+        processesAbout(aotCache()).forEach(process -> process.onExit().join());
+
+        try (var ready =
+                Files.find(folder.resolve("cache"), 3, (file, _) -> file.endsWith("ready"))) {
+            assertThat(ready).hasSize(1);
+        }
+        assertThat(output(project, "sh", "-c", "umask 022; export LC_ALL=C.UTF-8; " + run))
+                .contains("fingerprint")
+                .isEqualTo(first);
     }
 
     /// Tests that run as root have another user run it; root may write everywhere.

@@ -142,7 +142,7 @@ final class ExplainCommand implements Callable<Integer> {
         }
         var original = Original.of(meant.scenario(), Alteration.NONE);
         var result = original.run().result();
-        if (meant.isLost(result, err)) {
+        if (meant.isLost(original.run(), err)) {
             return Exit.NOT_REPEATABLE;
         }
         if (original.run().failure().isPresent()) {

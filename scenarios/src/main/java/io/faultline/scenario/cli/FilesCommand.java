@@ -154,7 +154,7 @@ final class FilesCommand implements Callable<Integer> {
                 instanceof UncheckedIOException unwritten) {
             throw unwritten;
         }
-        if (meant.isLost(run.result(), err)) {
+        if (meant.isLost(run, err)) {
             return Exit.NOT_REPEATABLE;
         }
         var out = spec.commandLine().getOut();

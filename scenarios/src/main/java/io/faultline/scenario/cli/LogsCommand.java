@@ -162,7 +162,7 @@ final class LogsCommand implements Callable<Integer> {
                 return Exit.INTERRUPTED;
             }
         }
-        if (meant.isLost(run.result(), err)) {
+        if (meant.isLost(run, err)) {
             return Exit.NOT_REPEATABLE;
         }
         MergedLog.read(run.result().trace(), this::read);

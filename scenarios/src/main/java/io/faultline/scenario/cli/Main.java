@@ -6,6 +6,7 @@ import io.faultline.scenario.Catalogue;
 import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.campaign.DamagedResults;
 import io.faultline.scenario.campaign.DirectoryLock;
+import io.faultline.scenario.execution.WorkerBypass;
 import io.faultline.scenario.format.Names;
 import io.faultline.scenario.program.OwnCode;
 import io.faultline.scenario.worker.LostJvmException;
@@ -100,6 +101,7 @@ public final class Main implements Runnable {
         boolean isRun = arguments.length > 0 && arguments[0].equals("run");
         if (isRun) {
             Preloading.begin();
+            WorkerBypass.open();
         }
         var out = new PrintWriter(System.out, false, StandardCharsets.UTF_8);
         var err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);

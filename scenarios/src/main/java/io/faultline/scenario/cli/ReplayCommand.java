@@ -118,6 +118,7 @@ final class ReplayCommand implements Callable<Integer> {
             err.println(
                     "faultline: the rerun diverged: its fingerprint is %s; expected %s"
                             .formatted(run.result().fingerprint(), expected.get()));
+            meant.explainDivergence(run, err);
             if (debug.isDebugging()) {
                 err.println(
                         "faultline: a debugger can change a run by setting variables or calling"

@@ -1,14 +1,15 @@
 package io.faultline.scenario.cli;
 
 import io.faultline.model.Kind;
-import io.faultline.report.Result;
 import io.faultline.report.program.PassingRuns;
+import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.Swarm;
 import io.faultline.scenario.shrink.ShrinkReport;
 import io.faultline.scenario.store.BuildManifest;
 import io.faultline.scenario.store.CampaignDirectory;
+import io.faultline.scenario.store.MachineManifest;
 import io.faultline.scenario.store.Recorded;
 
 import picocli.CommandLine.Mixin;
@@ -66,7 +67,8 @@ final class RunSource {
         /// Whether the run is not the one that this version made before. Then nothing can be said
         /// of that, and why is printed. A run of another version may well go differently today:
         /// that is printed as well, and today's run is as good as any.
-        boolean isLost(Result today, PrintWriter err) {
+        boolean isLost(Run rerun, PrintWriter err) {
+            var today = rerun.result();
             if (fingerprint().filter(text -> !today.fingerprint().equals(text)).isEmpty()) {
                 return false;
             }
@@ -75,6 +77,7 @@ final class RunSource {
                 err.println(
                         "faultline: the rerun diverged: its fingerprint is %s; expected %s"
                                 .formatted(today.fingerprint(), fingerprint().get()));
+                explainDivergence(rerun, err);
                 err.println("reproduce: " + command());
                 return true;
             }
@@ -83,7 +86,31 @@ final class RunSource {
             err.println(
                     "faultline: the run diverges in this version: its verdict is %s, and was %s with faultline %s"
                             .formatted(now, then.equals(now) ? "also " + now : then, madeBy));
+            explainDivergence(rerun, err);
             return false;
+        }
+
+        /// Names what native programs have found different on this machine, after a rerun that has
+        /// diverged.
+        void explainDivergence(Run rerun, PrintWriter err) {
+            var today = rerun.remains().machine();
+            if (before.isEmpty() || today.isEmpty()) {
+                return;
+            }
+            try {
+                var stored = MachineManifest.in(before.get().scenario().resolveSibling(""));
+                if (stored.isPresent()) {
+                    stored.get()
+                            .changesIn(MachineManifest.of(today.get()))
+                            .ifPresent(it -> err.println("faultline: the machine differs: " + it));
+                } else if (!before.get().madeBy().isAll(Version.text())) {
+                    err.println(
+                            "faultline: these results have no machine.json; versions that do not"
+                                    + " write it run the seeds of native programs differently");
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
     }
 

@@ -27,6 +27,7 @@ import io.faultline.scenario.search.SearchReport;
 import io.faultline.scenario.search.Shrinks;
 import io.faultline.scenario.store.CampaignDirectory;
 import io.faultline.scenario.store.FailureResults;
+import io.faultline.scenario.store.MachineLog;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -240,7 +241,11 @@ final class SearchCommand implements Callable<Integer> {
                                     announce(record, run, place);
                                 })
                         : new FirstFailureReports(folder.path(), Version.text());
-        here.showTo(timelines::look);
+        var machine = new MachineLog();
+        here.showTo((record, run) -> {
+            machine.add(run);
+            timelines.look(record, run);
+        });
         var campaign = new Campaign(search, log, engine, plan.budget());
         return campaigns.run(
                 campaign,
@@ -252,6 +257,7 @@ final class SearchCommand implements Callable<Integer> {
                     var found = new SearchReport(search, campaign.ending().orElseThrow(), version);
                     timelines.keep(found);
                     files.write(found);
+                    machine.write(folder.path(), earlier > 0);
                     if (isBlackBox && !here.isInterrupted()) {
                         failures.complete(
                                 found,

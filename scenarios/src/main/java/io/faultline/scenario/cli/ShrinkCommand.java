@@ -75,7 +75,7 @@ final class ShrinkCommand implements Callable<Integer> {
         var out = spec.commandLine().getOut();
         var err = spec.commandLine().getErr();
         var first = Run.of(meant.scenario(), meant.command(), Version.text());
-        if (meant.isLost(first.result(), err)) {
+        if (meant.isLost(first, err)) {
             return Exit.NOT_REPEATABLE;
         }
         if (Signature.of(first).isClean()) {

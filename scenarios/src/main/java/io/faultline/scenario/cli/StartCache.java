@@ -1,8 +1,15 @@
 package io.faultline.scenario.cli;
 
 import io.faultline.scenario.Catalogue;
+import io.faultline.scenario.Sketch;
+import io.faultline.scenario.Source;
+import io.faultline.scenario.execution.WorkerBypass;
+import io.faultline.scenario.execution.WorkerImage;
 import io.faultline.scenario.index.ResultsIndex;
+import io.faultline.supervisor.Supervisor;
+import io.faultline.toolchain.BundledClasses;
 import io.faultline.toolchain.CacheEntry;
+import io.faultline.training.TrainingServer;
 
 import java.io.File;
 import java.io.IOException;
@@ -19,7 +26,8 @@ import java.util.Optional;
 ///
 /// A background process creates it with a training run after the first run or search, so that no
 /// run waits for it. The launcher script names the file after the build and passes it to the JVM,
-/// which ignores a cache from another JVM.
+/// which ignores a cache from another JVM. After the first run of programs it is created again,
+/// with a training run of programs that also builds the [WorkerImage].
 ///
 /// @param file the cache file
 /// @param jar Faultline's jar
@@ -41,6 +49,44 @@ record StartCache(Path file, Path jar) {
             expect: { always: [no-acknowledged-write-lost] }
             """
                     .formatted(Main.class.getName());
+
+    private static final String WITH_WORKERS = "faultline.rehearsal.workers";
+
+    private static final String TRAINING =
+            """
+            apiVersion: faultline/v2
+            name: training
+            programs:
+              server: { main: %s, classPath: classes, restartAfter: 1s }
+              %s
+            clients:
+              client:
+                http: { hosts: server, port: 8080, timeout: 1s }
+                write: { post: /, json: { id: $id } }
+                list: { get: /, ids: "$[*].id" }
+            phases: { chaos: 10s, quiet: 5s, verify: 5s }
+            faults:
+              - { at: 1s, for: 1s, crash: { nodes: [server] } }
+              - { at: 5s, for: 2s, pause: { nodes: [server] } }
+            swarm: { faults: 4 }
+            expect: { always: [at-least-once] }
+            """;
+
+    private static final String NATIVE_PROGRAM =
+            "shell: { command: [bash, -c, 'while sleep 1; do date | tee -a log"
+                    + " >/dev/tcp/server/8080; sync log; done'], restartAfter: 1s }";
+
+    private static final String NATIVE_TRAINING =
+            """
+            apiVersion: faultline/v2
+            name: training
+            programs:
+              %s
+            phases: { chaos: 5s }
+            faults: [{ at: 2s, for: 1s, crash: { nodes: [shell] } }]
+            expect: { observed: [{ program-started: {} }] }
+            """
+                    .formatted(NATIVE_PROGRAM);
 
     /// Returns the configured cache, if any. CI gets none, since it would not survive the job.
     static Optional<StartCache> ours() {
@@ -72,6 +118,9 @@ record StartCache(Path file, Path jar) {
                 var programs = Files.writeString(folder.resolve("programs.yaml"), PROGRAMS);
                 Main.run(nowhere, nowhere, "check", programs.toString());
                 new ResultsIndex(folder).write();
+                if (Boolean.getBoolean(WITH_WORKERS)) {
+                    rehearsePrograms(Files.createDirectory(folder.resolve("training")), nowhere);
+                }
                 return code;
             } finally {
                 CacheEntry.delete(folder);
@@ -79,6 +128,27 @@ record StartCache(Path file, Path jar) {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private static void rehearsePrograms(Path folder, PrintWriter nowhere) throws IOException {
+        var server = TrainingServer.class;
+        Files.createSymbolicLink(
+                folder.resolve("classes"), BundledClasses.extract(server, server.getPackageName()));
+        var text =
+                TRAINING.formatted(
+                        server.getName(), Supervisor.obstacle().isEmpty() ? NATIVE_PROGRAM : "");
+        var file = Files.writeString(folder.resolve("training.yaml"), text);
+        WorkerImage.ours().orElseThrow().build(Sketch.of(Source.of(file)).scenario());
+        var out = folder.resolve("out").toString();
+        Main.run(nowhere, nowhere, "run", file.toString(), "--out", out);
+        WorkerBypass.open();
+        Main.run(
+                nowhere,
+                nowhere,
+                "run",
+                Files.writeString(file, NATIVE_TRAINING).toString(),
+                "--out",
+                out);
     }
 
     /// Starts creating the cache, unless that was already tried with the same JVM and jar. Errors
@@ -89,12 +159,13 @@ record StartCache(Path file, Path jar) {
         try {
             var made = file.resolveSibling(file.getFileName() + ".for");
             var now = circumstances();
-            if (Files.exists(made) && Files.readString(made).equals(now)) {
+            boolean withWorkers = WorkerImage.ours().filter(WorkerImage::reserve).isPresent();
+            if (!withWorkers && Files.exists(made) && Files.readString(made).equals(now)) {
                 return Optional.empty();
             }
             deleteEarlierCaches();
             Files.writeString(made, now);
-            return Optional.of(rehearsal().start());
+            return Optional.of(rehearsal(withWorkers).start());
         } catch (IOException _) {
             return Optional.empty();
         }
@@ -122,7 +193,7 @@ record StartCache(Path file, Path jar) {
     /// The cache also records which methods were compiled at which tier, and a later JVM compiles
     /// them at that tier at once. Tier 2 keeps invocation counters, so C2 can still recompile hot
     /// methods in a long run; at tier 1 they would stay slow permanently.
-    private ProcessBuilder rehearsal() {
+    private ProcessBuilder rehearsal(boolean withWorkers) {
         var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         return new ProcessBuilder(
                         List.of(
@@ -134,6 +205,7 @@ record StartCache(Path file, Path jar) {
                                 "-XX:AOTCacheOutput=" + file,
                                 "-Djava.awt.headless=true",
                                 "-D" + REHEARSAL + "=true",
+                                "-D" + WITH_WORKERS + "=" + withWorkers,
                                 "-jar",
                                 jar.toString(),
                                 "run"))

@@ -12,6 +12,7 @@ import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.program.TransformedClassFiles;
 import io.faultline.scenario.worker.AbandonedJobException;
+import io.faultline.scenario.worker.JvmCommand;
 import io.faultline.scenario.worker.WorkerJob;
 import io.faultline.scenario.worker.WorkerJvmPool;
 import io.faultline.toolchain.CacheEntry;
@@ -39,7 +40,10 @@ final class ForkedRunner implements SimulationRunner {
 
     @Override
     public SimulationOutput run(Scenario scenario, Run.Options options) {
-        return run(RunJob.of(scenario, options), options);
+        var job = RunJob.of(scenario, options);
+        return WorkerBypass.take(scenario, options)
+                ? job.simulate(scenario, options.watcher()::runs, InspectionPoints.none())
+                : run(job, options);
     }
 
     private static SimulationOutput run(WorkerJob<SimulationOutput> job, Run.Options options) {
@@ -105,7 +109,12 @@ final class ForkedRunner implements SimulationRunner {
 
     private static synchronized WorkerJvmPool all() {
         if (all == null) {
-            all = new WorkerJvmPool(() -> options(System.getProperty("os.name")));
+            all =
+                    new WorkerJvmPool(() ->
+                            WorkerImage.ours()
+                                    .flatMap(WorkerImage::command)
+                                    .orElseGet(() ->
+                                            JvmCommand.of(options(System.getProperty("os.name")))));
         }
         return all;
     }
@@ -122,35 +131,50 @@ final class ForkedRunner implements SimulationRunner {
         }
         try {
             var jdk = PatchedJdk.key();
-            var patches = CacheEntry.of("jdk", jdk).get(PatchedJdk::make);
-            var options = new ArrayList<>(PatchedJdk.optionsFor(patches.toAbsolutePath()));
+            var options = new ArrayList<>(PatchedJdk.optionsFor(patch(jdk)));
             options.add(TransformedClassFiles.option(jdk));
-            options.add("-Xmx" + Runtime.getRuntime().maxMemory());
-            options.add("-XX:+UseSerialGC");
-            // A program's time is spread over too many methods for C2 to pay off.
-            options.add("-XX:TieredStopAtLevel=1");
-            // Unloading classes and code requires tracing everything that is live, so let much
-            // garbage accumulate first.
-            options.add("-XX:MetaspaceSize=256m");
-            options.add("-XX:ReservedCodeCacheSize=256m");
-            // The JVM enlarges its symbol table too late for a program with many classes.
-            options.add("-XX:+UnlockExperimentalVMOptions");
-            options.add("-XX:SymbolTableSize=1048576");
-            options.add("-XX:-UnlockExperimentalVMOptions");
-            // Huge pages save about a tenth of the first run.
-            if (Files.isDirectory(HUGE_PAGES)) {
-                options.add("-XX:+UseTransparentHugePages");
-            }
-            options.add("-Xlog:disable");
-            options.add("-Xlog:all=error:stderr");
-            options.add("-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir"));
-            options.add("-Djava.awt.headless=true");
+            options.addAll(tuning());
             return options;
         } catch (IllegalStateException e) {
             throw unable(e.getMessage());
         } catch (IOException e) {
             throw new UncheckedIOException("cannot build the patched JDK for programs", e);
         }
+    }
+
+    /// The directory of the patched JDK, which is built on first use.
+    static Path patch(String key) throws IOException {
+        return CacheEntry.of("jdk", key).get(PatchedJdk::make).toAbsolutePath();
+    }
+
+    /// The options of a worker that do not depend on how its JDK is patched.
+    static List<String> tuning() {
+        var options = new ArrayList<String>();
+        options.add("-Xmx" + Runtime.getRuntime().maxMemory());
+        options.add("-XX:+UseSerialGC");
+        // A program's time is spread over too many methods for C2 to pay off.
+        options.add("-XX:TieredStopAtLevel=1");
+        // Unloading classes and code requires tracing everything that is live, so let much
+        // garbage accumulate first.
+        options.add("-XX:MetaspaceSize=256m");
+        options.add("-XX:ReservedCodeCacheSize=256m");
+        // The JVM enlarges its symbol table too late for a program with many classes.
+        options.add("-XX:+UnlockExperimentalVMOptions");
+        options.add("-XX:SymbolTableSize=1048576");
+        options.add("-XX:-UnlockExperimentalVMOptions");
+        // Huge pages save about a tenth of the first run.
+        if (Files.isDirectory(HUGE_PAGES)) {
+            options.add("-XX:+UseTransparentHugePages");
+        }
+        options.add("-Xlog:disable");
+        options.add("-Xlog:all=error:stderr");
+        options.add("-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir"));
+        options.add("-Djava.awt.headless=true");
+        return options;
+    }
+
+    static synchronized boolean hasRunPrograms() {
+        return all != null || WorkerBypass.wasTaken();
     }
 
     private static ScenarioException unable(String why) {

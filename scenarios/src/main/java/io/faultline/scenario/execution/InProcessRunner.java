@@ -15,6 +15,7 @@ import io.faultline.model.history.RequestLog;
 import io.faultline.model.runtime.HostPolicies;
 import io.faultline.model.runtime.NativeSpec;
 import io.faultline.model.runtime.ProcessSpec;
+import io.faultline.model.runtime.SetupResult;
 import io.faultline.model.runtime.UnsupportedInSimulation;
 import io.faultline.model.runtime.disk.HostDisks;
 import io.faultline.model.runtime.net.NameService;
@@ -43,6 +44,17 @@ import java.util.concurrent.atomic.AtomicReference;
 /// events. A worker JVM uses it too, to run programs.
 public final class InProcessRunner implements SimulationRunner {
 
+    private final Map<String, SetupResult> setups;
+
+    public InProcessRunner() {
+        this(Map.of());
+    }
+
+    /// @param setups the results of cached steps, by host
+    InProcessRunner(Map<String, SetupResult> setups) {
+        this.setups = setups;
+    }
+
     @Override
     public SimulationOutput run(Scenario scenario, Run.Options options) {
         return run(scenario, options, InspectionPoints.none(), false);
@@ -51,7 +63,8 @@ public final class InProcessRunner implements SimulationRunner {
     /// @param tracesCalls whether the trace has every system call of native programs
     SimulationOutput run(
             Scenario scenario, Run.Options options, InspectionPoints stops, boolean tracesCalls) {
-        var ready = ready(scenario, options.alteration(), options.replay(), options.agenda());
+        var ready =
+                ready(scenario, options.alteration(), options.replay(), options.agenda(), setups);
         if (!(scenario.system() instanceof Programs programs)) {
             return run(scenario, options, ready, stops);
         }
@@ -117,9 +130,10 @@ public final class InProcessRunner implements SimulationRunner {
                         ? NameService.of(ready.world).unreached()
                         : List.of(),
                 hangs.finish(ended.outcome()),
+                scenario.system() instanceof Programs ? HostPolicies.usage(ready.world) : List.of(),
                 scenario.system() instanceof Programs
-                        ? HostPolicies.usage(ready.world)
-                        : List.of());
+                        ? MachineInputs.of(ready.world)
+                        : Optional.empty());
     }
 
     private static List<DependencyTraffic> dependencies(Scenario scenario, World world) {
@@ -161,7 +175,7 @@ public final class InProcessRunner implements SimulationRunner {
         if (scenario.topology().partitions() == 0) {
             return Optional.empty();
         }
-        var ready = ready(scenario, Alteration.NONE, "", Agenda.LADDER);
+        var ready = ready(scenario, Alteration.NONE, "", Agenda.LADDER, Map.of());
         return ClusterMap.atStart(
                 ready.simulation.trace(),
                 scenario.topology().places(),
@@ -195,7 +209,7 @@ public final class InProcessRunner implements SimulationRunner {
 
     /// Returns a prepared simulation that has not run any event.
     static Simulation ready(Scenario scenario, String replay, Agenda agenda) {
-        return ready(scenario, Alteration.NONE, replay, agenda).simulation;
+        return ready(scenario, Alteration.NONE, replay, agenda, Map.of()).simulation;
     }
 
     /// Returns a prepared simulation whose random fault times change at the given instants. The
@@ -209,14 +223,23 @@ public final class InProcessRunner implements SimulationRunner {
                                 scenario.seed(), scenario.limits().events(), "", Agenda.LADDER));
         var drawn = scenario.drawn();
         simulation.within(() ->
-                prepare(drawn, Alteration.NONE, rerolls, new ClientPhases(drawn, simulation)));
+                prepare(
+                        drawn,
+                        Alteration.NONE,
+                        rerolls,
+                        new ClientPhases(drawn, simulation),
+                        Map.of()));
         return simulation;
     }
 
     private record Ready(Simulation simulation, World world, ClientPhases clients) {}
 
     private static Ready ready(
-            Scenario scenario, Alteration alteration, String replay, Agenda agenda) {
+            Scenario scenario,
+            Alteration alteration,
+            String replay,
+            Agenda agenda,
+            Map<String, SetupResult> setups) {
         var simulation =
                 new Simulation(
                         new Simulation.Settings(
@@ -224,7 +247,7 @@ public final class InProcessRunner implements SimulationRunner {
         var world = new AtomicReference<World>();
         var drawn = scenario.drawn();
         var clients = new ClientPhases(drawn, simulation);
-        simulation.within(() -> world.set(prepare(drawn, alteration, List.of(), clients)));
+        simulation.within(() -> world.set(prepare(drawn, alteration, List.of(), clients, setups)));
         return new Ready(simulation, world.get(), clients);
     }
 
@@ -238,12 +261,17 @@ public final class InProcessRunner implements SimulationRunner {
     }
 
     private static World prepare(
-            Scenario scenario, Alteration alteration, List<Reroll> rerolls, ClientPhases clients) {
+            Scenario scenario,
+            Alteration alteration,
+            List<Reroll> rerolls,
+            ClientPhases clients,
+            Map<String, SetupResult> setups) {
         var parts = new ArrayList<>(scenario.protocol().parts());
         if (scenario.system() instanceof Programs programs) {
             var roots = ProgramDirectories.forNewRun();
             parts.addAll(
-                    new ProgramProcesses(programs, scenario.phases(), scenario.seed(), roots)
+                    new ProgramProcesses(
+                                    programs, scenario.phases(), scenario.seed(), roots, setups)
                             .parts());
             parts.addAll(clients.parts(roots));
         }

@@ -4,6 +4,7 @@ import io.faultline.kernel.SimTime;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.worker.AbandonedJobException;
+import io.faultline.scenario.worker.JvmCommand;
 import io.faultline.scenario.worker.SimulationHandle;
 import io.faultline.scenario.worker.WorkerJvmPool;
 
@@ -53,7 +54,9 @@ public final class Inspection {
         var jvmOptions = new ArrayList<>(ForkedRunner.options(System.getProperty("os.name")));
         debugServer.ifPresent(server -> jvmOptions.addAll(server.start()));
         try {
-            var output = WorkerJvmPool.runOnce(jvmOptions, job, running -> watch(running, options));
+            var output =
+                    WorkerJvmPool.runOnce(
+                            JvmCommand.of(jvmOptions), job, running -> watch(running, options));
             dumps = output.dumps();
             return output.simulation();
         } catch (AbandonedJobException _) {

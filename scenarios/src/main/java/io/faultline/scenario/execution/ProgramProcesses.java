@@ -10,6 +10,7 @@ import io.faultline.model.runtime.InitSteps;
 import io.faultline.model.runtime.NativeLaunch;
 import io.faultline.model.runtime.NativeSpec;
 import io.faultline.model.runtime.ProcessSpec;
+import io.faultline.model.runtime.SetupResult;
 import io.faultline.model.runtime.cpu.CpuSettings;
 import io.faultline.model.runtime.disk.FileSystemModel;
 import io.faultline.scenario.Phases;
@@ -27,14 +28,21 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Translates a scenario's `programs` settings into the specifications of the simulated JVM or
 /// native processes of one run, one for each host.
+///
+/// @param setups the results of cached steps, by host
 record ProgramProcesses(
-        Programs programs, Phases phases, long seed, ProgramDirectories directories) {
+        Programs programs,
+        Phases phases,
+        long seed,
+        ProgramDirectories directories,
+        Map<String, SetupResult> setups) {
 
     /// Servers exit on some disk errors, and rely on their service manager to restart them.
     private static final Duration SERVER_RESTART = Duration.ofSeconds(1);
@@ -55,7 +63,10 @@ record ProgramProcesses(
         return Stream.concat(
                         Stream.of(policies),
                         programs.hosts().stream()
-                                .map(host -> nativePart(host).orElseGet(() -> part(host, load))))
+                                .map(host ->
+                                        nativeSpec(host)
+                                                .<Part>map(it -> it.named(host))
+                                                .orElseGet(() -> part(host, load))))
                 .toList();
     }
 
@@ -70,32 +81,40 @@ record ProgramProcesses(
                         .toList());
     }
 
-    private Optional<Part> nativePart(String host) {
+    /// Empty for a host that runs a Java program.
+    static Optional<NativeLaunch> nativeLaunch(Programs programs, String host) {
+        var settings = programs.whole(host);
+        return settings.command().isPresent()
+                ? Optional.of(new CommandProgram(settings).launch())
+                : ServiceProgram.nativeLaunch(
+                        host, programs.hosts(programs.programOn(host).orElseThrow()), settings);
+    }
+
+    /// Creates the host's root directory, unless it runs a Java program.
+    Optional<NativeSpec> nativeSpec(String host) {
         var settings = programs.whole(host);
         boolean isCommand = settings.command().isPresent();
         var versions = new LinkedHashMap<String, NativeLaunch>();
         settings.versionNames().stream()
                 .filter(_ -> isCommand)
                 .forEach(it -> versions.put(it, new CommandProgram(settings.in(it)).launch()));
-        return (isCommand
-                        ? Optional.of(new CommandProgram(settings).launch())
-                        : ServiceProgram.nativeLaunch(host, replicas(host), settings))
+        return nativeLaunch(programs, host)
                 .map(launch ->
                         new NativeSpec(
-                                        new NodeId(host),
-                                        launch,
-                                        isCommand
-                                                ? directories.makeForCommand(host, settings.files())
-                                                : directories.make(host, settings.files()),
-                                        starts(settings),
-                                        restartAfter(host),
-                                        programs.stepTime(),
-                                        programs.fileSystem().orElse(FileSystemModel.LINUX),
-                                        programs.startDate().map(StartDateSetting::instant),
-                                        firstReplica(host),
-                                        versions,
-                                        programs.allowUnsupported().orElse(List.of()))
-                                .named(host));
+                                new NodeId(host),
+                                launch,
+                                isCommand
+                                        ? directories.makeForCommand(host, settings.files())
+                                        : directories.make(host, settings.files()),
+                                starts(settings),
+                                restartAfter(host),
+                                programs.stepTime(),
+                                programs.fileSystem().orElse(FileSystemModel.LINUX),
+                                programs.startDate().map(StartDateSetting::instant),
+                                firstReplica(host),
+                                versions,
+                                programs.allowUnsupported().orElse(List.of()),
+                                Optional.ofNullable(setups.get(host))));
     }
 
     private NodeId firstReplica(String host) {

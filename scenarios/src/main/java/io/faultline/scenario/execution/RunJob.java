@@ -3,6 +3,7 @@ package io.faultline.scenario.execution;
 import io.faultline.kernel.Agenda;
 import io.faultline.kernel.Progress;
 import io.faultline.kernel.SimTime;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.runtime.LoaderPool;
 import io.faultline.model.runtime.NativeCodeObserver;
 import io.faultline.model.runtime.TransformedClasses;
@@ -22,6 +23,7 @@ import io.faultline.scenario.worker.WorkerJob;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /// A request to a worker JVM to simulate one scenario. The scenario is sent as text, and the worker
@@ -31,13 +33,15 @@ import java.util.function.Consumer;
 /// @param places the class path of the user's extensions that the scenario names
 /// @param alteration as in [Run.Options], like `replay` and `agenda`
 /// @param tracesCalls whether the trace has every system call of native programs
+/// @param steps the directory of the scenario's [CachedSteps]
 record RunJob(
         String scenario,
         List<String> places,
         Alteration alteration,
         String replay,
         Agenda agenda,
-        boolean tracesCalls)
+        boolean tracesCalls,
+        Optional<String> steps)
         implements WorkerJob<SimulationOutput> {
 
     /// How long an aborted run waits for its instrumented classes to be saved.
@@ -45,13 +49,15 @@ record RunJob(
 
     static RunJob of(Scenario scenario, Run.Options options) {
         var whole = scenario.withPrograms(it -> it.with(PreparedPrograms.of(it.code())));
+        var text = ScenarioWriter.write(whole);
         return new RunJob(
-                ScenarioWriter.write(whole),
+                text,
                 OwnCode.places(),
                 options.alteration(),
                 options.replay(),
                 options.agenda(),
-                false);
+                false,
+                StepsJob.prepare(whole, text).map(Path::toString));
     }
 
     @Override
@@ -66,7 +72,7 @@ record RunJob(
 
     /// The same run with every system call of native programs in its trace.
     RunJob tracingCalls() {
-        return new RunJob(scenario, places, alteration, replay, agenda, true);
+        return new RunJob(scenario, places, alteration, replay, agenda, true, steps);
     }
 
     /// The same run up to and including a time.
@@ -121,18 +127,37 @@ record RunJob(
 
     /// Runs the simulation, and leaves its programs in memory.
     SimulationOutput simulate(Consumer<SimulationHandle> watcher, InspectionPoints stops) {
+        return simulate(parse(scenario, places), watcher, stops);
+    }
+
+    /// @param read the job's scenario
+    SimulationOutput simulate(
+            Scenario read, Consumer<SimulationHandle> watcher, InspectionPoints stops) {
+        var entry = steps.map(Path::of);
+        var cached = entry.map(CachedSteps::in);
+        var output =
+                new InProcessRunner(cached.map(it -> it.results(entry.get())).orElse(Map.of()))
+                        .run(
+                                read,
+                                new Run.Options(replay, "")
+                                        .altered(alteration)
+                                        .on(agenda)
+                                        .watchedBy(watcher::accept),
+                                stops,
+                                tracesCalls);
+        return cached.map(it ->
+                        RecordCopier.in(
+                                output,
+                                "machine",
+                                output.machine().map(own -> own.and(it.opened()))))
+                .orElse(output);
+    }
+
+    /// Reads a scenario in a worker, whose thread gets the class loader for its extensions.
+    static Scenario parse(String text, List<String> places) {
         Thread.currentThread()
                 .setContextClassLoader(OwnCode.loader(places.stream().map(Path::of).toList()));
-        var source = new Source("the scenario", scenario);
-        var read = new ScenarioParser(Judge.VOCABULARY).parse(source, Map.of());
-        return new InProcessRunner()
-                .run(
-                        read,
-                        new Run.Options(replay, "")
-                                .altered(alteration)
-                                .on(agenda)
-                                .watchedBy(watcher::accept),
-                        stops,
-                        tracesCalls);
+        return new ScenarioParser(Judge.VOCABULARY)
+                .parse(new Source("the scenario", text), Map.of());
     }
 }

@@ -36,6 +36,7 @@ import java.util.TreeMap;
 /// @param unreached the names and addresses that hosts tried and never reached
 /// @param dumps the thread dumps of programs that may hang
 /// @param cpu the real processor time of each program, which varies from run to run
+/// @param machine what native programs have used of the real machine
 public record SimulationOutput(
         Trace trace,
         String fingerprint,
@@ -52,7 +53,8 @@ public record SimulationOutput(
         RecordedRequests requests,
         List<UnreachedAddress> unreached,
         HangDumps dumps,
-        List<CpuUsage> cpu) {
+        List<CpuUsage> cpu,
+        Optional<MachineInputs> machine) {
 
     /// An exhausted heap.
     ///
@@ -79,7 +81,8 @@ public record SimulationOutput(
                 RecordedRequests.NONE,
                 List.of(),
                 HangDumps.NONE,
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     /// Whether no thread of a program can still be running, so that the JVM can be used again.

@@ -4,6 +4,7 @@ import io.faultline.jdk.Platform;
 import io.faultline.model.runtime.NativeLaunch;
 import io.faultline.scenario.format.Literal;
 import io.faultline.supervisor.NativeCommand;
+import io.faultline.supervisor.file.Installations;
 
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -16,8 +17,8 @@ import java.util.stream.Stream;
 /// Turns the `command` of a scenario's program into the launch of a native process under the
 /// supervisor: resolves the executable, and sets up `PATH` and the visible directories.
 ///
-/// The program sees its directory as `/app`, and the installations of its runtimes under their real
-/// paths.
+/// The program sees its directory as `/app`, and the installations of its runtimes under the names
+/// that [Installations] gives them.
 public final class CommandProgram {
 
     /// The working directory of every command.
@@ -32,11 +33,14 @@ public final class CommandProgram {
     private static final List<String> RUNTIMES = List.of("python3", "node");
 
     /// Default environment variables, as in container images. Python would otherwise buffer its
-    /// logs, and lose them in a crash. The Antithesis SDKs would discard their assertions.
+    /// logs, and lose them in a crash. The Antithesis SDKs would discard their assertions. Erlang's
+    /// schedulers would busy-wait, with a system call in every round.
     private static final Map<String, String> DEFAULTS =
             Map.of(
                     "LANG",
                     "C.UTF-8",
+                    "ERL_AFLAGS",
+                    "+sbwt none +sbwtdcpu none +sbwtdio none",
                     "PYTHONUNBUFFERED",
                     "1",
                     Platform.SDK_VARIABLE,
@@ -95,7 +99,8 @@ public final class CommandProgram {
                 view.template(),
                 Map.of(),
                 Optional.empty(),
-                steps);
+                steps,
+                BytecodeCache.SHARED);
     }
 
     private NativeCommand command(List<Literal> words) {
@@ -109,18 +114,6 @@ public final class CommandProgram {
                                 RUNTIMES.stream().flatMap(it -> search.find(it).stream()))
                         .flatMap(it -> it)
                         .toList();
-        var environment = new HashMap<>(DEFAULTS);
-        environment.put(
-                "PATH",
-                Stream.concat(
-                                programs.stream()
-                                        .map(Path::getParent)
-                                        .filter(it -> it.endsWith("bin"))
-                                        .map(this::seen),
-                                Stream.of(SYSTEM_PATH.split(":")))
-                        .distinct()
-                        .collect(Collectors.joining(":")));
-        settings.environment().forEach((name, value) -> environment.put(name, value.text()));
         var installations =
                 Stream.concat(
                                 programs.stream().flatMap(ExecutableSearch::installations),
@@ -130,17 +123,36 @@ public final class CommandProgram {
                                         && !view.directory().startsWith(it))
                         .distinct()
                         .toList();
+        var names = new Installations(installations);
+        var environment = new HashMap<>(DEFAULTS);
+        environment.put(
+                "PATH",
+                Stream.concat(
+                                programs.stream()
+                                        .map(Path::getParent)
+                                        .filter(it -> it.endsWith("bin"))
+                                        .map(it -> seen(it, names)),
+                                Stream.of(SYSTEM_PATH.split(":")))
+                        .distinct()
+                        .collect(Collectors.joining(":")));
+        settings.environment().forEach((name, value) -> environment.put(name, value.text()));
+        environment.compute(
+                "PATH",
+                (_, path) ->
+                        Stream.of(path.split(":", -1))
+                                .map(it -> it.startsWith("/") ? names.name(Path.of(it)) : it)
+                                .collect(Collectors.joining(":")));
         var arguments =
                 Stream.concat(
-                                Stream.of(seen(executable)),
+                                Stream.of(seen(executable, names)),
                                 words.stream().skip(1).map(Literal::text))
                         .toList();
         return new NativeCommand(arguments, environment, installations).in(DIRECTORY);
     }
 
-    private String seen(Path real) {
+    private String seen(Path real, Installations installations) {
         return real.startsWith(view.directory())
                 ? Path.of(DIRECTORY).resolve(view.directory().relativize(real)).toString()
-                : real.toString();
+                : installations.name(real);
     }
 }

@@ -5,16 +5,12 @@ import io.faultline.scenario.service.ServerInstallation;
 import io.faultline.supervisor.NativeCommand;
 import io.faultline.supervisor.file.FileTemplate;
 import io.faultline.toolchain.CacheEntry;
+import io.faultline.toolchain.FileHashes;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +31,7 @@ record DataTemplate(
     private static final int KEPT = 20;
 
     /// Increment this when a change to the supervisor alters what a set-up script writes.
-    private static final int REVISION = 2;
+    private static final int REVISION = 3;
 
     /// @throws IllegalArgumentException if the set-up or the user's script fails
     ServerChoice.Real prepare() {
@@ -71,7 +67,7 @@ record DataTemplate(
 
     private void build(Path entry, Optional<NativeCommand> setup) throws IOException {
         CacheEntry.keepNewest(SCRIPTED, KEPT);
-        Files.writeString(entry.resolve(HASH), sha256());
+        Files.writeString(entry.resolve(HASH), FileHashes.sha256(installation.executable()));
         var scratch = entry.resolve("scratch");
         var root = scratch.resolve(HOST);
         var data = Files.createDirectories(root.resolve(NativeServer.DATA.substring(1)));
@@ -99,17 +95,5 @@ record DataTemplate(
                                         .orElse("initialise its data directory"),
                                 script.map(it -> output.replace(NativeServer.INIT_SCRIPT, it))
                                         .orElse(output)));
-    }
-
-    private String sha256() throws IOException {
-        try (var in =
-                new DigestInputStream(
-                        Files.newInputStream(installation.executable()),
-                        MessageDigest.getInstance("SHA-256"))) {
-            in.transferTo(OutputStream.nullOutputStream());
-            return HexFormat.of().formatHex(in.getMessageDigest().digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every JDK has SHA-256", e);
-        }
     }
 }

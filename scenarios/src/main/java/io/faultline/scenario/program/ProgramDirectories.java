@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.Optional;
 
@@ -59,7 +60,17 @@ public final class ProgramDirectories {
     /// A new root with the files of a command in its working directory.
     public Path makeForCommand(String program, Optional<ProgramFiles> files) {
         var root = make(program, Optional.empty());
-        fill(program, root.resolve(CommandProgram.DIRECTORY.substring(1)), files);
+        var directory = fill(program, root.resolve(CommandProgram.DIRECTORY.substring(1)), files);
+        // As in the program's own directory, the umask of a checkout must not reach the program.
+        try (var all = Files.walk(directory)) {
+            for (var file : all.filter(it -> !Files.isSymbolicLink(it)).toList()) {
+                var permissions = Files.getPosixFilePermissions(file);
+                permissions.retainAll(PosixFilePermissions.fromString("rwx------"));
+                Files.setPosixFilePermissions(file, permissions);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
         return root;
     }
 

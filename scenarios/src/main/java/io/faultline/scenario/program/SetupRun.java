@@ -1,106 +1,62 @@
 package io.faultline.scenario.program;
 
-import io.faultline.kernel.SimTime;
-import io.faultline.kernel.Simulation;
-import io.faultline.kernel.SimulationException;
 import io.faultline.kernel.Trace;
-import io.faultline.model.ModelSettings;
-import io.faultline.model.Protocol;
-import io.faultline.model.World;
 import io.faultline.model.cluster.NodeId;
-import io.faultline.model.cluster.Topology;
 import io.faultline.model.observation.ProgramObserved.Printed;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.model.observation.ProgramObserved.UnsupportedFeature;
 import io.faultline.model.runtime.NativeLaunch;
 import io.faultline.model.runtime.NativeSpec;
 import io.faultline.model.runtime.UnsupportedInSimulation;
-import io.faultline.scenario.format.Binder;
-import io.faultline.scenario.format.Problems;
-import io.faultline.scenario.format.YamlReader;
+import io.faultline.scenario.worker.JvmCommand;
+import io.faultline.scenario.worker.SimulationHandle;
+import io.faultline.scenario.worker.WorkerJob;
+import io.faultline.scenario.worker.WorkerJvmPool;
 import io.faultline.supervisor.NativeCommand;
 
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// Runs a server's native set-up command, such as `initdb`, to completion in a separate single-host
 /// simulation, so that the files that it writes are deterministic.
-final class SetupRun {
+record SetupRun(List<String> arguments, List<String> installations, String root)
+        implements WorkerJob<Optional<String>> {
     /// The time limit, in virtual time.
     private static final Duration LIMIT = Duration.ofHours(1);
 
     private static final int QUOTED_LINES = 6;
 
-    private SetupRun() {}
-
     /// Runs the command, and returns its last lines of output if it fails.
     ///
     /// @param root the real directory that serves as the host's root; its name is the host name
     static Optional<String> failure(NativeCommand command, Path root) {
-        // Callers hold monitors. When a continuation yields, the JVM moves the monitors of its
-        // thread into it, and a thread that contends for one of them may then wait forever.
-        try {
-            return CompletableFuture.supplyAsync(
-                            () -> run(command, root), Thread.ofPlatform().name("setup")::start)
-                    .join();
-        } catch (CompletionException e) {
-            if (e.getCause() instanceof RuntimeException cause) {
-                throw cause;
-            }
-            throw e;
-        }
+        var installations = command.installations().stream().map(Path::toString).toList();
+        return WorkerJvmPool.runOnce(
+                JvmCommand.UNPATCHED,
+                new SetupRun(command.arguments(), installations, root.toString()),
+                _ -> {});
     }
 
-    private static Optional<String> run(NativeCommand command, Path root) {
-        var host = new NodeId(root.getFileName().toString());
-        var spec = new NativeSpec(host, new NativeLaunch(command), root);
-        var simulation = new Simulation(0);
-        var world = new AtomicReference<World>();
-        simulation.within(() -> {
-            var topology =
-                    defaults(Topology.class, "{ partitions: 0, names: [" + host.name() + "] }");
-            world.set(
-                    new World(
-                            new ModelSettings(
-                                    topology,
-                                    defaults(Protocol.class, "{}"),
-                                    Optional.empty(),
-                                    false),
-                            List.of(spec.named(host.name()))));
-            world.get().start();
-        });
-        simulation.listen(entry -> {
-            if (entry.what() instanceof ProgramExited) {
-                simulation.stop();
-            }
-        });
-        try {
-            simulation.runUntil(SimTime.of(LIMIT));
-        } catch (SimulationException e) {
-            if (e.getCause() instanceof UnsupportedInSimulation limit) {
-                return Optional.of(limit.getMessage());
-            }
-            throw e;
-        } finally {
-            NativeSpec.discardProcesses(world.get());
+    @Override
+    public Optional<String> run(Consumer<SimulationHandle> watcher) {
+        var command =
+                new NativeCommand(
+                        arguments, Map.of(), installations.stream().map(Path::of).toList());
+        var host = new NodeId(Path.of(root).getFileName().toString());
+        try (var setup =
+                new SetupSimulation(
+                        List.of(new NativeSpec(host, new NativeLaunch(command), Path.of(root))))) {
+            return setup.awaitSuccess(host, LIMIT)
+                    ? Optional.empty()
+                    : Optional.of(lastLines(setup.trace()));
+        } catch (UnsupportedInSimulation e) {
+            return Optional.of(e.getMessage());
         }
-        var trace = simulation.trace();
-        return trace.all(ProgramExited.class).anyMatch(it -> it.code() == 0)
-                ? Optional.empty()
-                : Optional.of(lastLines(trace));
-    }
-
-    private static <T extends Record> T defaults(Class<T> type, String yaml) {
-        var problems = new Problems();
-        return new Binder(problems)
-                .bind(type, YamlReader.read("", yaml, problems).orElseThrow(), "")
-                .orElseThrow();
     }
 
     private static String lastLines(Trace trace) {

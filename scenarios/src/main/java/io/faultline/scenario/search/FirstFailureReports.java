@@ -41,6 +41,7 @@ public final class FirstFailureReports {
                     GuidedScenarios.NAME,
                     InputCopies.DIRECTORY,
                     "inputs.json",
+                    "machine.json",
                     "scenario.resolved.yaml",
                     "result.json",
                     "events.ndjson",

@@ -1,7 +1,9 @@
 package io.faultline.scenario.service;
 
+import io.faultline.report.program.HostLine.Origin;
 import io.faultline.report.text.ShellWords;
 
+import java.lang.reflect.Member;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,7 +46,7 @@ final class MariaDbLaunch extends NativeServer {
     @Override
     List<String> command(ServerInstallation installation, Map<String, String> settings) {
         return withOptions(
-                installation, settings, "--no-defaults", "--basedir=" + installation.home());
+                installation, settings, "--no-defaults", "--basedir=" + installation.guestHome());
     }
 
     /// Reimplements `mariadb-install-db`, because that script needs tools from other packages.
@@ -66,7 +68,7 @@ final class MariaDbLaunch extends NativeServer {
                 %3$s
                 """
                         .formatted(
-                                ShellWords.quoted(installation.home().toString()),
+                                ShellWords.quoted(installation.guestHome()),
                                 bootstrap,
                                 hasInitScript ? bootstrap + " < " + INIT_SCRIPT : ""));
     }

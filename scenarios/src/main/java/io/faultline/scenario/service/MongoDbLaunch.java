@@ -1,7 +1,9 @@
 package io.faultline.scenario.service;
 
 import io.faultline.model.fault.RoleRule;
+import io.faultline.report.program.HostLine.Origin;
 
+import java.lang.reflect.Member;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -105,7 +107,7 @@ final class MongoDbLaunch extends NativeServer {
     /// An option without a value is `true` or `false`.
     @Override
     List<String> command(ServerInstallation installation, Map<String, String> settings) {
-        var words = new ArrayList<>(List.of(installation.executable().toString()));
+        var words = new ArrayList<>(List.of(installation.guestExecutable()));
         settings.forEach((name, value) -> {
             if (name.startsWith(SET_SETTING) && settings.containsKey(REPLICA_SET)) {
                 return;

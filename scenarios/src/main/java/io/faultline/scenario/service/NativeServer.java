@@ -9,6 +9,7 @@ import io.faultline.model.runtime.NativeLaunch;
 import io.faultline.report.text.ShellWords;
 import io.faultline.supervisor.NativeCommand;
 import io.faultline.supervisor.file.FileTemplate;
+import io.faultline.supervisor.file.PythonBytecode;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -191,7 +192,8 @@ public abstract class NativeServer {
                                                 ? tapped(socket, network, log)
                                                 : socket,
                                 later)),
-                List.of());
+                List.of(),
+                PythonBytecode.Compiler.NONE);
     }
 
     /// A command that runs some shell scripts and then execs the server.
@@ -228,7 +230,7 @@ public abstract class NativeServer {
     /// The executable, leading options, and each setting as `--name=value`.
     static List<String> withOptions(
             ServerInstallation installation, Map<String, String> settings, String... leading) {
-        var words = new ArrayList<>(List.of(installation.executable().toString()));
+        var words = new ArrayList<>(List.of(installation.guestExecutable()));
         words.addAll(List.of(leading));
         settings.forEach((name, value) -> words.add("--" + name + "=" + value));
         return words;

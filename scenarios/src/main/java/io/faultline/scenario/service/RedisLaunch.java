@@ -1,8 +1,10 @@
 package io.faultline.scenario.service;
 
 import io.faultline.model.fault.RoleRule;
+import io.faultline.report.program.HostLine.Origin;
 import io.faultline.report.text.ShellWords;
 
+import java.lang.reflect.Member;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,7 +55,7 @@ final class RedisLaunch extends NativeServer {
                 done
                 %2$s %1$s/sentinel.conf --sentinel &\
                 """
-                        .formatted(DATA, ShellWords.quoted(installation.executable().toString())));
+                        .formatted(DATA, ShellWords.quoted(installation.guestExecutable())));
     }
 
     /// The letter after the process id is `M` in the log of a master, and `S` in that of a replica.
@@ -68,7 +70,7 @@ final class RedisLaunch extends NativeServer {
     @Override
     List<String> command(ServerInstallation installation, Map<String, String> settings) {
         return List.of(
-                installation.executable().toString(),
+                installation.guestExecutable(),
                 settings.containsKey(MONITOR) ? DATA + "/redis.conf" : CONFIGURATION);
     }
 

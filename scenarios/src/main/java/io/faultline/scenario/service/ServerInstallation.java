@@ -1,8 +1,10 @@
 package io.faultline.scenario.service;
 
 import io.faultline.report.text.ShellWords;
+import io.faultline.supervisor.file.Installations;
 
 import java.nio.file.Path;
+import java.util.List;
 
 /// An installed build of a native server, such as PostgreSQL or Redis, on the real machine.
 ///
@@ -27,9 +29,21 @@ public record ServerInstallation(Path executable, String product, String version
         return Integer.parseInt(version.substring(0, version.indexOf('.')));
     }
 
-    /// The path of another executable of this installation, quoted for a shell.
+    /// The guest's name of another executable of this installation, quoted for a shell.
     String tool(String name) {
-        return ShellWords.quoted(executable.resolveSibling(name).toString());
+        return ShellWords.quoted(guestName(executable.resolveSibling(name)));
+    }
+
+    String guestExecutable() {
+        return guestName(executable);
+    }
+
+    String guestHome() {
+        return guestName(home());
+    }
+
+    private String guestName(Path real) {
+        return new Installations(List.of(home())).name(real);
     }
 
     @Override

@@ -7,9 +7,9 @@ import io.faultline.scenario.ProgramInput;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.campaign.DamagedResults;
 import io.faultline.scenario.campaign.Fields;
+import io.faultline.toolchain.FileHashes;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -19,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
@@ -134,12 +133,9 @@ public record BuildManifest(List<Entry> files) {
     private static String hash(Path file) {
         try {
             var digest = MessageDigest.getInstance("SHA-256");
-            if (!file.toString().endsWith(".jar") || !addEntries(file, digest)) {
-                try (var in = new DigestInputStream(Files.newInputStream(file), digest)) {
-                    in.transferTo(OutputStream.nullOutputStream());
-                }
-            }
-            return HexFormat.of().formatHex(digest.digest());
+            return file.toString().endsWith(".jar") && addEntries(file, digest)
+                    ? HexFormat.of().formatHex(digest.digest())
+                    : FileHashes.sha256(file);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (NoSuchAlgorithmException e) {

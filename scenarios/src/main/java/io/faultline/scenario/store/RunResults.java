@@ -34,6 +34,12 @@ public final class RunResults {
                                         directory.resolve(CampaignDirectory.Kind.SEARCH.plan()),
                                         ScenarioPathRewriter.into(
                                                 directory, ScenarioWriter.write(scenario)))));
+        var machine = run.remains().machine().map(MachineManifest::of);
+        if (machine.isPresent()) {
+            machine.get().write(directory);
+        } else {
+            Files.deleteIfExists(directory.resolve(MachineManifest.NAME));
+        }
         if (run.failure().isPresent()) {
             var trace = new StringWriter();
             run.failure().get().printStackTrace(new PrintWriter(trace));

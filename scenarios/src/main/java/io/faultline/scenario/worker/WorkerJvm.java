@@ -2,7 +2,6 @@ package io.faultline.scenario.worker;
 
 import io.faultline.kernel.Progress;
 import io.faultline.scenario.worker.JobMain.Done;
-import io.faultline.toolchain.BundledClasses;
 
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -11,7 +10,6 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -44,6 +42,10 @@ final class WorkerJvm implements AutoCloseable {
     /// events, and the start-up of a framework can be one event. A killed worker leaves no logs.
     private static final int STOPS_WITHIN = 25;
 
+    /// Precedes a command. The files that a worker creates belong to simulated hosts.
+    private static final List<String> WITH_FIXED_UMASK =
+            List.of("/bin/sh", "-c", "umask 022; exec \"$@\"", "sh");
+
     private final Process process;
     private final WorkerSerialization.Out jobs;
     private final WorkerSerialization.In answers;
@@ -52,14 +54,15 @@ final class WorkerJvm implements AutoCloseable {
     private boolean isNew = true;
 
     /// Starts a worker JVM.
-    ///
-    /// @param options JVM options, in addition to this JVM's class path
-    WorkerJvm(List<String> options) throws IOException {
-        var command = new ArrayList<String>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(options);
-        command.addAll(List.of("-cp", classPath(), JobMain.class.getName()));
-        process = new ProcessBuilder(command).start();
+    WorkerJvm(JvmCommand jvm) throws IOException {
+        var command = new ArrayList<>(File.separatorChar == '/' ? WITH_FIXED_UMASK : List.of());
+        command.addAll(jvm.words());
+        command.add(JobMain.class.getName());
+        var builder = new ProcessBuilder(command);
+        if (namesSurviveUtf8(command)) {
+            builder.environment().put("LC_ALL", "C.UTF-8");
+        }
+        process = builder.start();
         listener = Thread.ofPlatform().daemon().name("complaints").start(this::listen);
         try {
             jobs = WorkerSerialization.to(new BufferedOutputStream(process.getOutputStream()));
@@ -70,12 +73,13 @@ final class WorkerJvm implements AutoCloseable {
         }
     }
 
-    /// Faultline's own class path, however Faultline was started.
-    private static String classPath() {
-        var known = System.getProperty("java.class.path");
-        return BundledClasses.location(WorkerJvm.class)
-                .map(own -> own + File.pathSeparator + known)
-                .orElse(known);
+    /// A JVM encodes file names as its locale says, and programs may use any name. So a worker gets
+    /// UTF-8, unless it could then not name its own files.
+    private static boolean namesSurviveUtf8(List<String> command) {
+        return "UTF-8".equals(System.getProperty("sun.jnu.encoding"))
+                || StandardCharsets.US_ASCII
+                        .newEncoder()
+                        .canEncode(command + System.getProperty("user.dir"));
     }
 
     private void listen() {
@@ -171,6 +175,10 @@ final class WorkerJvm implements AutoCloseable {
     @Override
     public void close() {
         process.destroy();
+    }
+
+    void awaitExit() {
+        process.onExit().join();
     }
 
     /// A simulation in the other JVM.

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -17,13 +16,12 @@ public final class WorkerJvmPool {
     /// The maximum number of attempts for a job whose worker is killed each time.
     private static final int ATTEMPTS = 3;
 
-    private final Supplier<List<String>> options;
+    private final Supplier<JvmCommand> command;
     private final Deque<WorkerJvm> idle = new ArrayDeque<>();
 
-    /// @param options supplies the JVM options, in addition to this JVM's class path, at each start
-    ///   of a worker
-    public WorkerJvmPool(Supplier<List<String>> options) {
-        this.options = options;
+    /// @param command is asked at each start of a worker
+    public WorkerJvmPool(Supplier<JvmCommand> command) {
+        this.command = command;
     }
 
     /// Runs a job in an idle or new worker and waits for the result. Thread-safe.
@@ -73,18 +71,25 @@ public final class WorkerJvmPool {
     }
 
     /// Runs a job in a dedicated JVM, without a retry if that JVM is killed.
-    ///
-    /// @param options JVM options, in addition to this JVM's class path
     public static <T> T runOnce(
-            List<String> options, WorkerJob<T> job, Consumer<SimulationHandle> watcher) {
-        try (var jvm = new WorkerJvmPool(() -> options).take()) {
+            JvmCommand command, WorkerJob<T> job, Consumer<SimulationHandle> watcher) {
+        try (var jvm = new WorkerJvmPool(() -> command).take()) {
             return jvm.run(job, watcher).value();
         }
     }
 
-    /// A pool with the same options and no JVM yet.
+    /// Runs a job in a dedicated JVM, and waits until that has exited.
+    public static void runToExit(JvmCommand command, WorkerJob<?> job) {
+        var jvm = new WorkerJvmPool(() -> command).take();
+        try (jvm) {
+            jvm.run(job, _ -> {}).value();
+        }
+        jvm.awaitExit();
+    }
+
+    /// A pool with the same command and no JVM yet.
     public WorkerJvmPool fresh() {
-        return new WorkerJvmPool(options);
+        return new WorkerJvmPool(command);
     }
 
     private WorkerJvm take() {
@@ -97,7 +102,7 @@ public final class WorkerJvmPool {
             }
         }
         try {
-            return new WorkerJvm(options.get());
+            return new WorkerJvm(command.get());
         } catch (IOException e) {
             throw new UncheckedIOException("cannot start another worker JVM", e);
         }

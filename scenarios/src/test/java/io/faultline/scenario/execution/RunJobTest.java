@@ -7,6 +7,7 @@ import io.faultline.scenario.Judge;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioParser;
+import io.faultline.scenario.worker.JvmCommand;
 import io.faultline.scenario.worker.SimulationHandle;
 import io.faultline.scenario.worker.WorkerJob;
 import io.faultline.scenario.worker.WorkerJvmPool;
@@ -14,18 +15,13 @@ import io.faultline.scenario.worker.WorkerJvmPool;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
 /// A run that is made in another JVM.
 class RunJobTest {
 
-    private static final WorkerJvmPool OTHERS =
-            new WorkerJvmPool(() ->
-                    List.of(
-                            "-XX:TieredStopAtLevel=1",
-                            "--add-exports=java.base/jdk.internal.vm=ALL-UNNAMED"));
+    private static final WorkerJvmPool OTHERS = new WorkerJvmPool(() -> JvmCommand.UNPATCHED);
 
     private static Scenario scenario() {
         var text = Catalogue.load().find("three-regions");

@@ -118,7 +118,7 @@ class WorkerJvmPoolTest {
     @Test
     void whoeverWaitsForAJobHearsHowItsJvmHasEnded() {
         var simulations = new ArrayList<SimulationHandle>();
-        var jvms = new WorkerJvmPool(() -> List.of("-XX:TieredStopAtLevel=1"));
+        var jvms = new WorkerJvmPool(() -> JvmCommand.of(List.of("-XX:TieredStopAtLevel=1")));
         assertThatThrownBy(() -> jvms.run(new Fatal(3), simulations::add, _ -> true, _ -> false))
                 .isInstanceOf(LostJvmException.class)
                 .hasMessageContainingAll("exited with code 3", "a last line");
@@ -128,7 +128,7 @@ class WorkerJvmPoolTest {
 
     @Test
     void whatEarlierJobsMayHaveSpoiledIsDoneAgainInANewJvm() {
-        var jvms = new WorkerJvmPool(() -> List.of("-XX:TieredStopAtLevel=1"));
+        var jvms = new WorkerJvmPool(() -> JvmCommand.of(List.of("-XX:TieredStopAtLevel=1")));
         assertThat(count(jvms, false)).isEqualTo(1);
         assertThat(count(jvms, false)).isEqualTo(2);
         assertThat(count(jvms, true)).isEqualTo(1);
@@ -138,7 +138,7 @@ class WorkerJvmPoolTest {
     @Tag("slow")
     @Tag("programs")
     void aJobThatIgnoresAnInterruptIsKilled() {
-        var jvms = new WorkerJvmPool(() -> List.of("-XX:TieredStopAtLevel=1"));
+        var jvms = new WorkerJvmPool(() -> JvmCommand.of(List.of("-XX:TieredStopAtLevel=1")));
         assertThatThrownBy(() ->
                         jvms.run(new Endless(), SimulationHandle::interrupt, _ -> true, _ -> false))
                 .isInstanceOf(AbandonedJobException.class);
@@ -148,7 +148,7 @@ class WorkerJvmPoolTest {
     @Tag("slow")
     @Tag("programs")
     void aJobThatFindsItsJvmSpoiledIsRepeatedInAnother() {
-        var jvms = new WorkerJvmPool(() -> List.of("-XX:TieredStopAtLevel=1"));
+        var jvms = new WorkerJvmPool(() -> JvmCommand.of(List.of("-XX:TieredStopAtLevel=1")));
         count(jvms, false);
         int done = jvms.run(new Demanding(), _ -> {}, _ -> true, _ -> false);
         assertThat(done).isEqualTo(1);
@@ -158,7 +158,7 @@ class WorkerJvmPoolTest {
     @Tag("slow")
     @Tag("programs")
     void anInterruptAppliesToTheRepetitionOfASimulation() {
-        var jvms = new WorkerJvmPool(() -> List.of("-XX:TieredStopAtLevel=1"));
+        var jvms = new WorkerJvmPool(() -> JvmCommand.of(List.of("-XX:TieredStopAtLevel=1")));
         boolean isInterrupted =
                 jvms.run(new Repeating(), SimulationHandle::interrupt, _ -> true, _ -> false);
         assertThat(isInterrupted).isTrue();
@@ -172,7 +172,7 @@ class WorkerJvmPoolTest {
     @Tag("slow")
     @Tag("programs")
     void aSpentJvmIsReplaced() {
-        var jvms = new WorkerJvmPool(() -> List.of("-XX:TieredStopAtLevel=1"));
+        var jvms = new WorkerJvmPool(() -> JvmCommand.of(List.of("-XX:TieredStopAtLevel=1")));
         var counts = new ArrayList<Integer>();
         for (int i = 0; i < 3; i++) {
             counts.add(jvms.run(new Wearing(), _ -> {}, _ -> true, _ -> false));

@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 
@@ -40,7 +41,14 @@ public record CacheEntry(Path directory) {
     /// Returns the directory, building it first unless it is intact. Other threads and processes
     /// wait for the build.
     public Path get(Builder builder) throws IOException {
-        if (!isIntact()) {
+        return get(builder, _ -> true);
+    }
+
+    /// The same for an entry that depends on more than its key.
+    ///
+    /// @param isCurrent is asked with the directory of an intact entry
+    public Path get(Builder builder, Predicate<Path> isCurrent) throws IOException {
+        if (!isIntact() || !isCurrent.test(directory)) {
             synchronized (BUILDING) {
                 try (var lock =
                         FileChannel.open(
@@ -48,7 +56,7 @@ public record CacheEntry(Path directory) {
                                 StandardOpenOption.CREATE,
                                 StandardOpenOption.WRITE)) {
                     lock.lock();
-                    if (!isIntact()) {
+                    if (!isIntact() || !isCurrent.test(directory)) {
                         delete(directory);
                         builder.build(Files.createDirectory(directory));
                         Files.write(directory.resolve(CHECKSUMS), checksums());
@@ -94,7 +102,12 @@ public record CacheEntry(Path directory) {
     private byte[] checksums() throws IOException {
         var text = new StringBuilder("crc32c\n");
         for (var file : Directories.files(directory).stream().sorted().toList()) {
-            if (!file.equals(directory.resolve(CHECKSUMS))) {
+            if (Files.isSymbolicLink(file)) {
+                text.append(Files.readSymbolicLink(file))
+                        .append(' ')
+                        .append(directory.relativize(file))
+                        .append('\n');
+            } else if (!file.equals(directory.resolve(CHECKSUMS))) {
                 try (var in = new CheckedInputStream(Files.newInputStream(file), new CRC32C())) {
                     in.transferTo(OutputStream.nullOutputStream());
                     text.append(Long.toHexString(in.getChecksum().getValue()));

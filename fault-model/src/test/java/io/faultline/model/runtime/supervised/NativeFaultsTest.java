@@ -16,6 +16,7 @@ import io.faultline.model.fault.Wipe;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.model.runtime.NativeLaunch;
 import io.faultline.supervisor.file.FileTemplate;
+import io.faultline.supervisor.file.PythonBytecode;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -52,7 +53,8 @@ class NativeFaultsTest {
                 template,
                 Map.of(),
                 Optional.empty(),
-                List.of());
+                List.of(),
+                PythonBytecode.Compiler.NONE);
     }
 
     /// What a file holds after a fault, with several seeds.

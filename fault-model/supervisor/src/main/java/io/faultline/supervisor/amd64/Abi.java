@@ -32,9 +32,17 @@ public final class Abi {
     /// The index of the argument of `clone` that points to the child's thread id.
     public static final int CLONE_CHILD_TID = 3;
 
-    /// Keeps OpenSSL from using `rdrand` and `rdseed`, which cannot be trapped.
+    /// The size of a signal frame on a processor with AVX-512 and AMX, which guests always see.
+    public static final long SIGNAL_FRAME = 11_952;
+
+    /// The runtimes' own switches, for a machine that cannot trap `cpuid`. They keep OpenSSL from
+    /// `rdrand` and `rdseed`, and glibc from AVX-512, for which its loader searches more
+    /// directories.
     public static final Map<String, String> ENVIRONMENT =
-            Map.of("OPENSSL_ia32cap", "~0x4000000000000000:~0x40000");
+            Map.of(
+                    "OPENSSL_ia32cap", "~0x4000000000000000:~0x40000",
+                    "GLIBC_TUNABLES",
+                            "glibc.cpu.hwcaps=-AVX512F,-AVX512CD,-AVX512BW,-AVX512DQ,-AVX512VL,-RTM");
 
     private static final long SECOND = 1_000_000_000;
     private static final int BLOCK = 512;

@@ -4,12 +4,13 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /// Recognises the x86-64 instructions that the supervisor must handle (`syscall`, `rdtsc`,
-/// `rdtscp`), and assembles the small pieces of machine code that it writes into guests.
+/// `rdtscp`, `cpuid`), and assembles the small pieces of machine code that it writes into guests.
 public final class Instructions {
     /// The length of `syscall`.
     static final int SYSCALL_LENGTH = 2;
 
     static final int RDTSCP_LENGTH = 3;
+    static final int CPUID_LENGTH = 2;
 
     /// The length of the longest instruction.
     public static final int LONGEST = 15;
@@ -18,6 +19,7 @@ public final class Instructions {
     public static final int COUNTING_JUMP_SIZE = 32;
 
     private static final byte[] SYSCALL = {0x0F, 0x05};
+    private static final byte[] CPUID = {0x0F, (byte) 0xA2};
     private static final byte[] RDTSC = {0x0F, 0x31};
     private static final byte[] RDTSCP = {0x0F, 0x01, (byte) 0xF9};
 
@@ -39,6 +41,10 @@ public final class Instructions {
             return RDTSCP_LENGTH;
         }
         return startsWith(code, 0, RDTSC) ? RDTSC.length : 0;
+    }
+
+    public static boolean isCpuid(byte[] code) {
+        return startsWith(code, 0, CPUID);
     }
 
     private static boolean startsWith(byte[] code, int at, byte[] prefix) {

@@ -9,6 +9,7 @@ public final class Registers {
     /// The bytes of `struct user_fpregs_struct` without its padding.
     public static final int FLOATING_POINT_SIZE = 416;
 
+    private static final int RBX = 5;
     private static final int RAX = 10;
     private static final int RCX = 11;
     private static final int RDX = 12;
@@ -123,6 +124,17 @@ public final class Registers {
             words[RCX] = 0;
         }
         words[RIP] += length;
+        return this;
+    }
+
+    /// Completes a trapped `cpuid`.
+    public Registers afterCpuid() {
+        var result = Cpuid.of((int) words[RAX], (int) words[RCX]);
+        words[RAX] = Integer.toUnsignedLong(result.eax());
+        words[RBX] = Integer.toUnsignedLong(result.ebx());
+        words[RCX] = Integer.toUnsignedLong(result.ecx());
+        words[RDX] = Integer.toUnsignedLong(result.edx());
+        words[RIP] += Instructions.CPUID_LENGTH;
         return this;
     }
 }

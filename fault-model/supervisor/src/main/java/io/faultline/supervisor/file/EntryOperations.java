@@ -35,6 +35,7 @@ public final class EntryOperations {
 
     public void makeDirectory(Location location, int mode) {
         ErrnoException.failIf(system.exists(location), Errno.EEXIST);
+        files.directoryModeSet(mode);
         FileOperations.Call<RuntimeException> call =
                 () ->
                         real.call(
@@ -183,7 +184,7 @@ public final class EntryOperations {
                     FileType.DIRECTORY.isOf(directory)
                             && (~directory.mode() & OWNER_WRITE_AND_SEARCH) != 0,
                     Errno.EACCES);
-            directories.add(system.node(directory, entry.mount()));
+            directories.add(system.node(directory));
         }
         long result = ErrnoException.check(operation.getAsLong());
         directories.forEach(it -> it.touch(system.now()));

@@ -14,6 +14,8 @@ import io.faultline.supervisor.file.MountTable.Mount;
 import io.faultline.supervisor.ptrace.GuestLauncher;
 import io.faultline.supervisor.ptrace.RealSystem;
 
+import java.io.File;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -38,6 +40,15 @@ public final class GuestFileSystem {
     private static final int OWNER_READ = 0x100;
     private static final int OWNER_WRITE = 0x80;
 
+    /// `rw-r--r--` and `rwxr-xr-x`, the permissions of all installed files.
+    private static final int INSTALLED_DATA = 0x1A4;
+
+    private static final int INSTALLED_PROGRAM = 0x1ED;
+
+    /// The dynamic linker maps its whole cache, whose size would move all libraries. So that size
+    /// is rounded up to a multiple of this.
+    private static final long LOADER_CACHE_UNIT = 1 << 20;
+
     private final RealSystem real;
     private final HostFiles files;
     private final MountTable mounts;
@@ -54,6 +65,9 @@ public final class GuestFileSystem {
 
     /// The real descriptors that it holds.
     private final Set<Long> descriptors = new HashSet<>();
+
+    /// Null until a guest has looked at it.
+    private FileNode loaderCache;
 
     /// @param clock the time for timestamps, in nanoseconds since 1970
     /// @param listener notified when a lock is released, or an `inotify` event is queued
@@ -88,10 +102,21 @@ public final class GuestFileSystem {
     public Abi.Stat stat(Location location) {
         var uncopied = files.uncopied(location.name());
         if (uncopied != null) {
-            return visible(realStat(files.inTemplate(location.name())), uncopied, Mount.DISK);
+            var stat = realStat(files.inTemplate(location.name()));
+            return visible(
+                    new Abi.Stat(
+                            stat.device(),
+                            stat.inode(),
+                            1,
+                            files.visibleMode(location.name(), stat.mode()),
+                            stat.owner(),
+                            stat.size(),
+                            stat.modified()),
+                    uncopied,
+                    Mount.DISK);
         }
         var stat = realStat(location.real());
-        return visible(stat, node(stat, location.mount()), location.mount());
+        return visible(stat, node(stat, location), location.mount());
     }
 
     private long statAt(String path) {
@@ -122,11 +147,16 @@ public final class GuestFileSystem {
         return new Disk.Inode(stat.device(), stat.inode());
     }
 
-    /// Installed files keep their time, by which interpreters validate their caches.
-    FileNode node(Abi.Stat stat, Mount mount) {
-        return files.node(
-                inode(stat),
-                mount == Mount.INSTALLED ? stat.modified() : HostFileSystem.INITIAL_TIME);
+    FileNode node(Abi.Stat stat) {
+        return files.node(inode(stat), HostFileSystem.INITIAL_TIME);
+    }
+
+    private FileNode node(Abi.Stat stat, Location location) {
+        var node = node(stat);
+        if (location.name().equals(InstalledFiles.LOADER_CACHE)) {
+            loaderCache = node;
+        }
+        return node;
     }
 
     /// Replaces everything that depends on the real file system.
@@ -143,14 +173,59 @@ public final class GuestFileSystem {
                 mount.ordinal() + 1,
                 node.number(),
                 isDirectory ? 1 : links,
-                special(stat)
-                        .map(it -> it.stat(stat.mode() & PERMISSIONS & ~FIFO_MARK).mode())
-                        .orElse(stat.mode()),
+                isInstalled ? installedMode(stat) : mode(stat),
                 isInstalled ? 0 : GuestLauncher.USER,
-                isDirectory ? Abi.PAGE : size,
+                isDirectory
+                        ? Abi.PAGE
+                        : node == loaderCache
+                                ? Math.ceilDiv(size, LOADER_CACHE_UNIT) * LOADER_CACHE_UNIT
+                                : size,
                 node.modified(),
                 node.changed(),
                 node.accessed());
+    }
+
+    private static int mode(Abi.Stat stat) {
+        return special(stat)
+                .map(it -> it.stat(stat.mode() & PERMISSIONS & ~FIFO_MARK).mode())
+                .orElse(stat.mode());
+    }
+
+    private static int installedMode(Abi.Stat stat) {
+        return FileType.LINK.isOf(stat)
+                ? stat.mode()
+                : stat.mode() & ~PERMISSIONS
+                        | (OpenFlags.has(stat.mode(), HostFiles.OWNER_EXECUTE)
+                                ? INSTALLED_PROGRAM
+                                : INSTALLED_DATA);
+    }
+
+    /// The compiled file that stands for a name in `__pycache__`; any other location unchanged.
+    ///
+    /// @param executable the guest's name of the program that asks
+    public Location withBytecode(Location location, String executable) {
+        return PythonBytecode.named(location.name())
+                .filter(_ -> !exists(location))
+                .flatMap(it -> compile(it, executable))
+                .map(it -> new Location(location.name(), it.toString(), Mount.INSTALLED))
+                .orElse(location);
+    }
+
+    /// A guest can change a source on its disk, so the interpreter must check that one's bytecode.
+    private Optional<Path> compile(PythonBytecode wanted, String executable) {
+        boolean isPython = executable.startsWith("python", executable.lastIndexOf('/') + 1);
+        var interpreter =
+                mounts.resolve("/", isPython ? executable : wanted.systemInterpreter(), true);
+        var source = mounts.resolve("/", wanted.source(), true);
+        if (interpreter.mount() != Mount.INSTALLED || !exists(interpreter) || !exists(source)) {
+            return Optional.empty();
+        }
+        files.installed().addOpened(source);
+        boolean isInstalled = source.mount() == Mount.INSTALLED;
+        return (isInstalled ? Optional.of(Path.of(source.real())) : files.original(source.name()))
+                .flatMap(it ->
+                        files.compiler()
+                                .compile(wanted, Path.of(interpreter.real()), it, !isInstalled));
     }
 
     private static Optional<FileType> special(Abi.Stat stat) {
@@ -195,7 +270,7 @@ public final class GuestFileSystem {
         var stat = Abi.Stat.decode(Abi.struct(real.buffered(Abi.STAT_SIZE)));
         return special(stat)
                 .filter(FileType.PIPE::equals)
-                .map(_ -> fifos.computeIfAbsent(node(stat, location.mount()), _ -> new Pipe()));
+                .map(_ -> fifos.computeIfAbsent(node(stat), _ -> new Pipe()));
     }
 
     /// As `open(2)`, for a regular file or directory.
@@ -254,13 +329,8 @@ public final class GuestFileSystem {
         }
         descriptors.add(descriptor);
         var file =
-                new OpenFile(
-                        this,
-                        descriptor,
-                        flags,
-                        stat,
-                        node(stat, location.mount()),
-                        location.mount());
+                new OpenFile(this, descriptor, flags, stat, node(stat, location), location.mount());
+        files.installed().addOpened(location);
         file.signal(Inotify.IN_OPEN);
         if (writes && OpenFlags.has(flags, OpenFlags.TRUNCATE) && stat.size() > 0) {
             file.truncate(0);
@@ -302,13 +372,13 @@ public final class GuestFileSystem {
 
     public FileHandle handle(Location location) {
         files.copyFile(location.name());
-        return new FileHandle(
-                location.real(),
-                node(realStat(location.real()), location.mount()),
-                location.mount());
+        return new FileHandle(location.real(), node(realStat(location.real())), location.mount());
     }
 
     public void setPermissions(FileHandle file, int mode) {
+        if ((mode & HostFiles.OWNER_EXECUTE) == 0 && new File(file.path()).isDirectory()) {
+            files.directoryModeSet(mode);
+        }
         int marked =
                 mode & PERMISSIONS | file.node().special().map(GuestFileSystem::mark).orElse(0);
         setAttributes(
@@ -358,12 +428,11 @@ public final class GuestFileSystem {
             return Optional.empty();
         }
         var stat = realStat(path);
-        var mount = mounts.locate(mounts.name(path)).mount();
         return Optional.of(
                 new FileEvents.Entry(
-                        node(realStat(MountTable.parent(path)), mount),
+                        node(realStat(MountTable.parent(path))),
                         path.substring(path.lastIndexOf('/') + 1),
-                        node(stat, mount),
+                        node(stat),
                         FileType.DIRECTORY.isOf(stat),
                         stat.links() - disk.hiddenLinks(inode(stat))));
     }
@@ -380,6 +449,7 @@ public final class GuestFileSystem {
                     .forEach(entry -> found.put(entry.name(), entry));
         }
         if (directory.mount() == Mount.INSTALLED) {
+            found.remove(PythonBytecode.DIRECTORY);
             found.replaceAll((name, entry) -> new DirectoryEntry(name, 1, entry.type()));
             return List.copyOf(found.values());
         }

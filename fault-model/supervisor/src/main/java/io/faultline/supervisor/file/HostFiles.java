@@ -9,6 +9,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
@@ -16,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -25,6 +27,9 @@ import java.util.stream.Stream;
 /// It is stored in a real directory, into which the files of a [FileTemplate] are copied lazily,
 /// and it keeps each inode's simulated metadata.
 public final class HostFiles {
+    static final int OWNER_EXECUTE = 0x40;
+
+    private static final int NOT_OWNER = 0x3F;
     private static final Set<PosixFilePermission> PRIVATE =
             PosixFilePermissions.fromString("rwx------");
 
@@ -36,11 +41,21 @@ public final class HostFiles {
     private final NavigableMap<String, FileNode> uncopied = new TreeMap<>();
 
     private final Map<Disk.Inode, FileNode> nodes = new HashMap<>(); // never iterated
+
+    /// The real paths of the uncopied files that come from a snapshot, by name.
+    private final SortedMap<String, Path> restored = new TreeMap<>();
+
+    private final InstalledFiles installed = new InstalledFiles();
+    private final PythonBytecode.Compiler compiler;
+    private Set<String> templateFiles;
+    private boolean mayDenySearch;
     private long lastNumber = 1;
 
     /// @param root the canonical real directory that is the host's `/`
     /// @param memory a real directory for `/dev/shm`, which no disk model covers
-    public HostFiles(Path root, Path memory, FileTemplate template) {
+    public HostFiles(
+            Path root, Path memory, FileTemplate template, PythonBytecode.Compiler compiler) {
+        this.compiler = compiler;
         this.root = root.toString();
         this.memory = memory.toString();
         this.template = template;
@@ -49,7 +64,9 @@ public final class HostFiles {
 
     /// Adds the template to a root that has its initial files. These take precedence.
     public void applyTemplate() {
+        templateFiles = null;
         uncopied.clear();
+        restored.clear();
         nodes.clear();
         var existing = new HashSet<>(Set.of("/"));
         for (var name : template.directories()) {
@@ -68,9 +85,46 @@ public final class HostFiles {
         }
     }
 
+    /// Copies the root into a new directory.
+    public FileSnapshot save(Path directory) throws IOException {
+        try (var all = Files.walk(Path.of(root))) {
+            for (var file : all.toList()) {
+                Files.copy(
+                        file,
+                        directory.resolve(Path.of(root).relativize(file)),
+                        LinkOption.NOFOLLOW_LINKS,
+                        StandardCopyOption.COPY_ATTRIBUTES);
+            }
+        }
+        return new FileSnapshot(directory, List.copyOf(uncopied.keySet()));
+    }
+
+    /// Fills an empty root from a snapshot of a host with the same template.
+    public void restore(FileSnapshot snapshot) {
+        uncopied.keySet().retainAll(new HashSet<>(snapshot.uncopied()));
+        try (var all = Files.walk(snapshot.root())) {
+            for (var file : all.skip(1).sorted().toList()) {
+                var name = "/" + snapshot.root().relativize(file);
+                if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+                    uncopied.put(name, new FileNode(++lastNumber, HostFileSystem.INITIAL_TIME));
+                    restored.put(name, file);
+                } else {
+                    Files.copy(
+                            file,
+                            Path.of(root + name),
+                            LinkOption.NOFOLLOW_LINKS,
+                            StandardCopyOption.COPY_ATTRIBUTES);
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     /// Replaces the files of the template by those of another one, as an upgrade does. Other files
     /// stay.
     public void replaceTemplate(FileTemplate next) {
+        List.copyOf(restored.keySet()).forEach(this::copyFile);
         try {
             for (var name :
                     Stream.concat(template.files().stream(), template.links().keySet().stream())
@@ -142,8 +196,10 @@ public final class HostFiles {
         var node = uncopied.remove(name);
         if (node != null) {
             try {
-                var copy = Files.copy(template.real(name), Path.of(root + name));
-                var ids = Files.readAttributes(copy, "unix:dev,ino");
+                var copy = Files.copy(Path.of(inTemplate(name)), Path.of(root + name));
+                var ids = Files.readAttributes(copy, "unix:dev,ino,mode");
+                Files.setAttribute(copy, "unix:mode", visibleMode(name, (Integer) ids.get("mode")));
+                restored.remove(name);
                 nodes.put(new Disk.Inode((Long) ids.get("dev"), (Long) ids.get("ino")), node);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
@@ -162,7 +218,16 @@ public final class HostFiles {
     }
 
     String inTemplate(String name) {
-        return template.real(name).toString();
+        var path =
+                (restored.containsKey(name) ? restored.get(name) : template.real(name)).toString();
+        installed.addResolved(path);
+        return path;
+    }
+
+    /// The permissions of the group and of others follow the umask with which the template was
+    /// checked out, so its files do not keep them.
+    int visibleMode(String uncopiedName, int mode) {
+        return restored.containsKey(uncopiedName) ? mode : mode & ~NOT_OWNER;
     }
 
     /// @param modified its time, if it is seen for the first time
@@ -174,6 +239,32 @@ public final class HostFiles {
     FileNode created(Disk.Inode inode, long time) {
         nodes.remove(inode);
         return node(inode, time);
+    }
+
+    /// The template's version of a file, whatever has happened to the host's.
+    Optional<Path> original(String name) {
+        if (templateFiles == null) {
+            templateFiles = new HashSet<>(template.files());
+        }
+        return Optional.of(name).filter(templateFiles::contains).map(template::real);
+    }
+
+    /// A guest has set the permissions of a directory.
+    void directoryModeSet(int mode) {
+        mayDenySearch |= (mode & OWNER_EXECUTE) == 0;
+    }
+
+    /// Whether a directory may lack its search permission.
+    boolean mayDenySearch() {
+        return mayDenySearch;
+    }
+
+    public InstalledFiles installed() {
+        return installed;
+    }
+
+    PythonBytecode.Compiler compiler() {
+        return compiler;
     }
 
     String root() {

@@ -3,11 +3,12 @@ package io.faultline.supervisor.file;
 import io.faultline.linux.Errno;
 import io.faultline.linux.ErrnoException;
 import io.faultline.linux.HostFileSystem;
+import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.amd64.SystemCall;
 import io.faultline.supervisor.ptrace.RealSystem;
 
 import java.nio.file.Path;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -20,16 +21,13 @@ import java.util.Optional;
 public final class MountTable {
     private static final String ROOT = "/";
     private static final String SHARED_MEMORY = "/dev/shm";
-    private static final List<String> SYSTEM =
-            List.of(
-                    "/usr",
-                    "/bin",
-                    "/sbin",
-                    "/lib",
-                    "/lib64",
-                    "/etc/ld.so.cache",
-                    "/etc/alternatives",
-                    "/etc/ssl");
+
+    /// Only root could read it.
+    private static final String PRIVATE_KEYS = "/etc/ssl/private";
+
+    /// The real path of a hidden file.
+    private static final String ABSENT = "/proc/self/absent";
+
     private static final List<String> DIRECTORIES =
             List.of(
                     "/tmp",
@@ -46,10 +44,13 @@ public final class MountTable {
 
     private final RealSystem real;
     private final HostFiles files;
-    private final List<String> installed = new ArrayList<>(SYSTEM);
 
     /// Real directories that guests see read-only under another name, by that name.
     private final Map<String, String> bound;
+
+    /// The names of the installations by their real paths. Each such path is a link to its name,
+    /// because the files of an installation often contain it.
+    private final Map<String, String> realNames = new HashMap<>(); // never iterated
 
     private final Map<String, Optional<String>> links = new HashMap<>(); // never iterated
 
@@ -67,7 +68,7 @@ public final class MountTable {
     /// @param real where the file really is
     public record Location(String name, String real, Mount mount) {}
 
-    /// @param installations further real directories, which guests see under their real names
+    /// @param installations as for [Installations]
     public MountTable(RealSystem real, HostFiles files, List<Path> installations) {
         this.real = real;
         this.files = files;
@@ -75,11 +76,16 @@ public final class MountTable {
         DIRECTORIES.forEach(this::makeDirectories);
         files.makeLink("/var/run", "/run");
         files.makeLink("/var/lock", "/run/lock");
-        for (var directory : installations) {
-            if (!isInstalled(directory.toString())) {
-                makeDirectories(parent(directory.toString()));
-                installed.add(directory.toString());
-            }
+        new Installations(installations).mounts().forEach(this::mount);
+    }
+
+    private void mount(String name, String directory) {
+        bound.put(name, directory);
+        makeDirectories(name);
+        if (!name.equals(directory)) {
+            realNames.put(directory, name);
+            makeDirectories(parent(directory));
+            files.makeLink(directory, name);
         }
     }
 
@@ -105,6 +111,9 @@ public final class MountTable {
         int followed = 0;
         while (!rest.isEmpty()) {
             var component = rest.remove();
+            if (files.mayDenySearch() && !component.isEmpty()) {
+                requireSearchable(locate(reached));
+            }
             if (component.equals("..")) {
                 reached = parent(reached);
             } else if (!component.isEmpty() && !component.equals(".")) {
@@ -123,10 +132,35 @@ public final class MountTable {
         return locate(reached);
     }
 
+    /// The real kernel skips this check for root.
+    private void requireSearchable(Location directory) {
+        if (directory.mount != Mount.INSTALLED
+                && real.call(
+                                SystemCall.NEWFSTATAT,
+                                RealSystem.AT_FDCWD,
+                                real.path(directory.real),
+                                real.buffer(),
+                                0)
+                        == 0) {
+            var stat = Abi.Stat.decode(Abi.struct(real.buffered(Abi.STAT_SIZE)));
+            ErrnoException.failIf(
+                    FileType.DIRECTORY.isOf(stat) && (stat.mode() & HostFiles.OWNER_EXECUTE) == 0,
+                    Errno.EACCES);
+        }
+    }
+
     /// The target of a symbolic link; empty for any other file.
     public Optional<String> linkTarget(String name) {
-        return links.computeIfAbsent(
-                name, _ -> real.readLink(locate(name).real).map(HostFileSystem::target));
+        return links.computeIfAbsent(name, this::readLink);
+    }
+
+    private Optional<String> readLink(String name) {
+        if (realNames.containsKey(name)) {
+            return Optional.of(realNames.get(name));
+        }
+        var location = locate(name);
+        var target = real.readLink(location.real).map(HostFileSystem::target);
+        return location.mount == Mount.INSTALLED ? target.map(this::name) : target;
     }
 
     /// A symbolic link may have been created, moved or deleted.
@@ -135,15 +169,12 @@ public final class MountTable {
     }
 
     Location locate(String name) {
-        if (isInstalled(name)) {
-            return new Location(name, name, Mount.INSTALLED);
+        if (Installations.isSystem(name)) {
+            return installed(name, name);
         }
         for (var mount : bound.entrySet()) {
             if (isBelow(mount.getKey(), name)) {
-                return new Location(
-                        name,
-                        mount.getValue() + name.substring(mount.getKey().length()),
-                        Mount.INSTALLED);
+                return installed(name, mount.getValue() + name.substring(mount.getKey().length()));
             }
         }
         if (isBelow(SHARED_MEMORY, name)) {
@@ -154,32 +185,31 @@ public final class MountTable {
                 name, name.equals(ROOT) ? files.root() : files.root() + name, Mount.DISK);
     }
 
+    private Location installed(String name, String path) {
+        if (PythonBytecode.isCached(name) || isBelow(PRIVATE_KEYS, name)) {
+            return new Location(name, ABSENT, Mount.INSTALLED);
+        }
+        files.installed().addResolved(path);
+        return new Location(name, path, Mount.INSTALLED);
+    }
+
     /// The guest's path for a real path.
     public String name(String path) {
+        if (isBelow(files.root(), path)) {
+            return path.equals(files.root()) ? ROOT : path.substring(files.root().length());
+        }
+        if (isBelow(files.memory(), path)) {
+            return SHARED_MEMORY + path.substring(files.memory().length());
+        }
         for (var mount : bound.entrySet()) {
             if (isBelow(mount.getValue(), path)) {
                 return mount.getKey() + path.substring(mount.getValue().length());
             }
         }
-        if (isBelow(files.memory(), path)) {
-            return SHARED_MEMORY + path.substring(files.memory().length());
-        }
-        if (isBelow(files.root(), path)) {
-            return path.equals(files.root()) ? ROOT : path.substring(files.root().length());
-        }
         return path;
     }
 
-    private boolean isInstalled(String name) {
-        for (var directory : installed) {
-            if (isBelow(directory, name)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private static boolean isBelow(String directory, String name) {
+    static boolean isBelow(String directory, String name) {
         return name.startsWith(directory)
                 && (name.length() == directory.length() || name.charAt(directory.length()) == '/');
     }

@@ -7,6 +7,7 @@ import io.faultline.linux.abi.Flag;
 import io.faultline.linux.abi.PrctlOption;
 import io.faultline.linux.abi.Resource;
 import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.amd64.Cpuid;
 import io.faultline.supervisor.amd64.Instructions;
 import io.faultline.supervisor.amd64.SystemCall;
 
@@ -58,8 +59,11 @@ public final class GuestLauncher {
 
     private static final int AT_UID = 11;
     private static final int AT_EGID = 14;
+    private static final int AT_HWCAP = 16;
     private static final int AT_RANDOM = 25;
+    private static final int AT_HWCAP2 = 26;
     private static final int AT_SYSINFO_EHDR = 33;
+    private static final int AT_MINSIGSTKSZ = 51;
 
     private static final MethodHandle SPAWN = RealSystem.function("posix_spawn", 6);
     private static final MethodHandle INIT_ACTIONS =
@@ -293,6 +297,11 @@ public final class GuestLauncher {
         ErrnoException.check(result);
         rewriteAuxiliaryVector(tracee);
         shared.mapInto(tracee);
+        if (RealMachine.current().trapsCpuid()) { // Each `execve` allows the instruction again.
+            require(
+                    "trapping cpuid",
+                    tracee.execute(SystemCall.ARCH_PRCTL, RealMachine.ARCH_SET_CPUID, 0));
+        }
         tracee.finish(0);
     }
 
@@ -377,6 +386,10 @@ public final class GuestLauncher {
                 memory.writeLongs(memory.readLong(value), random.getAsLong(), random.getAsLong());
             } else if (key >= AT_UID && key <= AT_EGID) {
                 memory.writeLongs(value, USER);
+            } else if (key == AT_HWCAP || key == AT_HWCAP2) {
+                memory.writeLongs(value, key == AT_HWCAP ? Cpuid.BASIC_FEATURES : 0);
+            } else if (key == AT_MINSIGSTKSZ) {
+                memory.writeLongs(value, Math.max(Abi.SIGNAL_FRAME, memory.readLong(value)));
             }
             at += 2 * Long.BYTES;
         }

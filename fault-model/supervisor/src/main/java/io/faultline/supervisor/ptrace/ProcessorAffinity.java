@@ -4,13 +4,14 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
+import java.util.concurrent.locks.LockSupport;
 
-/// Keeps the simulation's thread, the tracer thread and the guests on one processor during a step.
-/// They never run at the same time, and waking another processor would cost more than a system
-/// call.
+/// Keeps the simulation's thread and its guests on one processor. They never run at the same time,
+/// and waking another processor would cost more than a system call.
 ///
-/// Between steps Linux places the simulation's thread freely and the others follow it, so several
-/// workers spread over the machine. A call that fails only costs time.
+/// Ten times a second the thread is unpinned and sleeps briefly. Linux wakes it on an idle
+/// processor if its own is busy, so several workers spread over the machine. A call that fails only
+/// costs time.
 public final class ProcessorAffinity {
     private static final MethodHandle GET_PROCESSOR = RealSystem.function("sched_getcpu", 0);
     private static final MethodHandle GET_AFFINITY = RealSystem.function("sched_getaffinity", 3);
@@ -19,45 +20,69 @@ public final class ProcessorAffinity {
     /// The size of `cpu_set_t`.
     private static final long SIZE = 128;
 
+    private static final long PERIOD_NANOS = 100_000_000;
+    private static final long SLEEP_NANOS = 20_000;
+
+    private static final ThreadLocal<ProcessorAffinity> OF_THREAD =
+            ThreadLocal.withInitial(ProcessorAffinity::new);
+
     private final MemorySegment allowed = Arena.ofAuto().allocate(SIZE, Long.BYTES);
     private final MemorySegment chosen = Arena.ofAuto().allocate(SIZE, Long.BYTES);
-    private final boolean isUsable;
+    private boolean isUsable;
+    private int users;
+
+    /// -1 while the thread is not pinned.
     private int processor = -1;
-    private int tracersProcessor = -1;
 
-    public ProcessorAffinity() {
-        isUsable = invoke(GET_AFFINITY, 0, allowed) == 0;
+    private long pinnedAt;
+
+    private ProcessorAffinity() {}
+
+    /// The affinity of the calling thread, which must [#release] it.
+    public static ProcessorAffinity acquire() {
+        var affinity = OF_THREAD.get();
+        if (affinity.users++ == 0) {
+            affinity.isUsable = invoke(GET_AFFINITY, 0, affinity.allowed) == 0;
+        }
+        return affinity;
     }
 
-    /// Runs a step, during which the calling thread stays on its processor.
-    public void during(Runnable step) {
-        int current = currentProcessor();
-        if (!isUsable || current < 0) {
-            step.run();
-            return;
-        }
-        if (current != processor) {
-            processor = current;
-            chosen.fill((byte) 0)
-                    .setAtIndex(ValueLayout.JAVA_LONG, current / Long.SIZE, 1L << current);
-        }
-        invoke(SET_AFFINITY, 0, chosen);
-        try {
-            step.run();
-        } finally {
-            invoke(SET_AFFINITY, 0, allowed);
+    /// The last user's release unpins the thread.
+    public void release() {
+        if (--users == 0) {
+            unpin();
         }
     }
 
-    /// Moves the calling tracer thread and a guest to the processor of the step.
+    /// Moves a guest to the processor of the calling thread, before a step.
     public void follow(Tracee tracee) {
-        if (tracersProcessor != processor) {
-            tracersProcessor = processor;
-            invoke(SET_AFFINITY, 0, chosen);
+        if (isUsable && (processor < 0 || System.nanoTime() - pinnedAt > PERIOD_NANOS)) {
+            pin();
         }
         if (tracee.processor != processor) {
             tracee.processor = processor;
             invoke(SET_AFFINITY, tracee.tid(), chosen);
+        }
+    }
+
+    private void pin() {
+        unpin();
+        LockSupport.parkNanos(SLEEP_NANOS);
+        int current = currentProcessor();
+        isUsable = current >= 0;
+        if (isUsable) {
+            processor = current;
+            pinnedAt = System.nanoTime();
+            chosen.fill((byte) 0)
+                    .setAtIndex(ValueLayout.JAVA_LONG, current / Long.SIZE, 1L << current);
+            invoke(SET_AFFINITY, 0, chosen);
+        }
+    }
+
+    private void unpin() {
+        if (processor >= 0) {
+            processor = -1;
+            invoke(SET_AFFINITY, 0, allowed);
         }
     }
 

@@ -30,6 +30,7 @@ public final class RealSystem implements AutoCloseable {
 
     private static final int PATH_MAX = 4096;
     private static final int ARGUMENTS = 6;
+    private static final int EDQUOT = 122;
     private static final int CPUCLOCK_BITS = 3;
     private static final int CPUCLOCK_SCHED = 2;
 
@@ -60,6 +61,16 @@ public final class RealSystem implements AutoCloseable {
             words.asByteBuffer().order(ByteOrder.nativeOrder()).asLongBuffer();
     private final long bufferAddress = buffer.address();
     private final long wordsAddress = words.address();
+
+    /// The real machine lacks a resource. A guest must not see that as a failure of its call.
+    public static final class ExhaustedException extends RuntimeException {
+
+        private static final long serialVersionUID = 1;
+
+        ExhaustedException(String message) {
+            super(message);
+        }
+    }
 
     /// A function of the C library whose parameters and result are all passed as 64-bit words.
     @SuppressWarnings("restricted")
@@ -95,6 +106,7 @@ public final class RealSystem implements AutoCloseable {
                     return result;
                 }
                 int errno = state.get(ValueLayout.JAVA_INT, ERRNO);
+                requireResources(errno);
                 if (errno != Errno.EINTR) {
                     return -errno;
                 }
@@ -103,6 +115,19 @@ public final class RealSystem implements AutoCloseable {
             throw e;
         } catch (Throwable e) {
             throw new AssertionError(e);
+        }
+    }
+
+    private static void requireResources(int errno) {
+        if (errno == Errno.EMFILE || errno == Errno.ENFILE) {
+            throw new ExhaustedException(
+                    "the simulated hosts need more open files than this machine allows; raise the"
+                            + " hard limit of `ulimit -n`");
+        }
+        if (errno == Errno.ENOSPC || errno == EDQUOT) {
+            throw new ExhaustedException(
+                    "the real disk has no space for the files of the simulated hosts; free some in "
+                            + System.getProperty("java.io.tmpdir"));
         }
     }
 

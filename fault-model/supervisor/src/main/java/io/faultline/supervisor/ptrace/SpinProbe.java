@@ -22,7 +22,7 @@ import java.util.function.LongPredicate;
 /// probe began.
 public final class SpinProbe {
     /// The longest round that is recognised, in instructions.
-    private static final int LONGEST = 2000;
+    public static final int LONGEST = 2000;
 
     /// How often a round must repeat.
     private static final int REPETITIONS = 3;
@@ -31,6 +31,7 @@ public final class SpinProbe {
 
     private final Tracee tracee;
     private long position;
+    private int cycleLength;
     private Optional<PtraceStop> stop = Optional.empty();
 
     public SpinProbe(Tracee tracee) {
@@ -43,8 +44,15 @@ public final class SpinProbe {
     }
 
     /// Whether the thread is in a loop that changes nothing.
-    public boolean findCycle() {
-        return stepping(this::follow);
+    ///
+    /// @param longest in instructions, at most [#LONGEST]
+    public boolean findCycle(int longest) {
+        return stepping(() -> follow(longest));
+    }
+
+    /// The instructions in one round of the cycle that was found.
+    public int cycleLength() {
+        return cycleLength;
     }
 
     /// The addresses of the loop that the thread is in, whatever it changes; empty unless the loop
@@ -91,18 +99,19 @@ public final class SpinProbe {
         return found;
     }
 
-    private boolean follow() {
+    private boolean follow(int longest) {
         var round = new ArrayList<byte[]>();
         var state = step();
         while (state.length > 0
-                && round.size() < LONGEST
+                && round.size() < longest
                 && (round.isEmpty() || !Arrays.equals(state, round.getFirst()))) {
             round.add(state);
             state = step();
         }
-        if (state.length == 0 || round.size() == LONGEST) {
+        if (state.length == 0 || round.size() == longest) {
             return false;
         }
+        cycleLength = round.size();
         int smallest = round.indexOf(Collections.min(round, Arrays::compare));
         for (int i = 1; i <= (REPETITIONS - 1) * round.size() + smallest; i++) {
             if (!Arrays.equals(step(), round.get(i % round.size()))) {

@@ -303,6 +303,16 @@ public final class Tracee {
         return length > 0;
     }
 
+    /// If the thread has trapped on `cpuid`, completes that instruction.
+    public boolean emulateCpuid() {
+        var trapped = fetch();
+        boolean isCpuid = Instructions.isCpuid(code(trapped));
+        if (isCpuid) {
+            store(trapped.afterCpuid());
+        }
+        return isCpuid;
+    }
+
     /// Overwrites code, which the thread itself cannot write.
     public void patch(long address, byte[] code) {
         for (int done = 0; done < code.length; done += Long.BYTES) {

@@ -172,15 +172,24 @@ public final class PatchedJdk {
 
     /// Returns the options for a JVM that uses the patch in a directory.
     public static List<String> optionsFor(Path folder) {
-        var patched =
-                InstalledJdk.SIMULATED.stream()
-                        .filter(module -> Files.exists(jar(folder, module)))
-                        .toList();
-        return Stream.of(
-                        patched.stream()
+        return Stream.concat(
+                        patchedModules(folder).stream()
                                 .map(module ->
                                         "--patch-module=" + module + "=" + jar(folder, module)),
-                        patched.stream()
+                        commonOptions(folder).stream())
+                .toList();
+    }
+
+    private static List<String> patchedModules(Path folder) {
+        return InstalledJdk.SIMULATED.stream()
+                .filter(module -> Files.exists(jar(folder, module)))
+                .toList();
+    }
+
+    /// The options that a JVM needs, whether it has the patch from jars or from a [LinkedJdk].
+    static List<String> commonOptions(Path folder) {
+        return Stream.concat(
+                        patchedModules(folder).stream()
                                 .map(module ->
                                         module.equals(InstalledJdk.BASE) ? "ALL-UNNAMED" : module)
                                 .flatMap(reader ->
@@ -190,7 +199,6 @@ public final class PatchedJdk {
                                                 "--add-exports=java.base/io.faultline.linux="
                                                         + reader)),
                         OPTIONS.stream())
-                .flatMap(it -> it)
                 .toList();
     }
 
@@ -228,7 +236,7 @@ public final class PatchedJdk {
     }
 
     /// The jar with a module's patched classes. The JVM opens one jar faster than many files.
-    private static Path jar(Path folder, String module) {
+    static Path jar(Path folder, String module) {
         return folder.resolve(module + ".jar");
     }
 

@@ -1,0 +1,63 @@
+package io.faultline.supervisor.file;
+
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// The real directories of programs and libraries that guests can read. Those of the operating
+/// system keep their names. Any other is mounted as `/runtimes/1`, `/runtimes/2` and so on, so that
+/// a run does not depend on where its user has installed it.
+public final class Installations {
+
+    private static final List<String> SYSTEM =
+            List.of(
+                    "/usr",
+                    "/bin",
+                    "/sbin",
+                    "/lib",
+                    "/lib64",
+                    InstalledFiles.LOADER_CACHE,
+                    "/etc/alternatives",
+                    "/etc/ssl");
+
+    private final Map<String, String> mounts = new LinkedHashMap<>();
+
+    public Installations(List<Path> directories) {
+        for (var directory : directories) {
+            boolean isInAnother =
+                    directories.stream()
+                            .anyMatch(it -> directory.startsWith(it) && !directory.equals(it));
+            if (!isInAnother
+                    && !isSystem(directory.toString())
+                    && !mounts.containsValue(directory.toString())) {
+                mounts.put("/runtimes/" + (mounts.size() + 1), directory.toString());
+            }
+        }
+    }
+
+    static boolean isSystem(String name) {
+        for (var directory : SYSTEM) {
+            if (MountTable.isBelow(directory, name)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// The real directories by their names in a guest, without those of the operating system.
+    Map<String, String> mounts() {
+        return mounts;
+    }
+
+    /// The guest's name for a real path; the path itself if it is in no mounted directory.
+    public String name(Path real) {
+        var path = real.toString();
+        for (var mount : mounts.entrySet()) {
+            if (MountTable.isBelow(mount.getValue(), path)) {
+                return mount.getKey() + path.substring(mount.getValue().length());
+            }
+        }
+        return path;
+    }
+}

@@ -1,0 +1,39 @@
+package io.faultline.supervisor.file;
+
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/// Records the files of the real machine on which the run of a host has depended.
+public final class InstalledFiles {
+
+    /// It grows with every library that is installed.
+    public static final String LOADER_CACHE = "/etc/ld.so.cache";
+
+    private final Map<String, String> opened = new HashMap<>();
+    private final Set<String> resolved = new HashSet<>();
+
+    /// The real paths of the files and directories that guests have opened, by the guests' names.
+    public Map<String, String> opened() {
+        return Collections.unmodifiableMap(opened);
+    }
+
+    /// The real paths that guests have looked up, whether they exist or not. They include the files
+    /// of the template.
+    public Set<String> resolved() {
+        return Collections.unmodifiableSet(resolved);
+    }
+
+    void addOpened(MountTable.Location location) {
+        if (location.mount() == MountTable.Mount.INSTALLED
+                && !PythonBytecode.isCached(location.name())) {
+            opened.put(location.name(), location.real());
+        }
+    }
+
+    void addResolved(String real) {
+        resolved.add(real);
+    }
+}

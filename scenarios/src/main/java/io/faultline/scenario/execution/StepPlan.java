@@ -1,0 +1,130 @@
+package io.faultline.scenario.execution;
+
+import io.faultline.kernel.Simulation;
+import io.faultline.model.runtime.NativeSpec;
+import io.faultline.scenario.Programs;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.program.ProgramFiles;
+import io.faultline.scenario.program.ServerChoice;
+import io.faultline.scenario.service.ServiceKind;
+import io.faultline.supervisor.Supervisor;
+import io.faultline.supervisor.ptrace.RealMachine;
+import io.faultline.toolchain.BundledClasses;
+import io.faultline.toolchain.Directories;
+import io.faultline.toolchain.FileStamp;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// The part of a scenario that the steps before a command can run in once, for all seeds: the first
+/// replica of their program, and the PostgreSQL servers. A clean restart loses nothing that a
+/// client has done to one of these, which is not so for the other services.
+///
+/// @param limit the virtual time within which no fault can reach the steps
+record StepPlan(Programs programs, String host, List<String> servers, Duration limit) {
+
+    /// Empty if the scenario has no such steps, or if its seeds decide what they do.
+    static Optional<StepPlan> of(Scenario scenario) {
+        if (!(scenario.system() instanceof Programs programs)) {
+            return Optional.empty();
+        }
+        var withSteps =
+                programs.programs().keySet().stream()
+                        .filter(it -> !programs.whole(it).before().orElse(List.of()).isEmpty())
+                        .toList();
+        if (withSteps.size() != 1) {
+            return Optional.empty(); // The steps of several programs can race.
+        }
+        var hosts = programs.hosts(withSteps.getFirst());
+        var settings = programs.whole(withSteps.getFirst());
+        var servers =
+                programs.programs().keySet().stream()
+                        .filter(it -> isPlainPostgres(programs, it))
+                        .flatMap(it -> programs.hosts(it).stream())
+                        .toList();
+        var limit = limit(scenario, hosts);
+        return settings.command().isPresent()
+                        && settings.starts().isEmpty()
+                        && limit.isPositive()
+                        && servers.containsAll(settings.dependsOn().orElse(List.of()))
+                ? Optional.of(new StepPlan(programs, hosts.getFirst(), servers, limit))
+                : Optional.empty();
+    }
+
+    private static boolean isPlainPostgres(Programs programs, String name) {
+        var settings = programs.whole(name);
+        return settings.service().equals(Optional.of(ServiceKind.POSTGRES))
+                && programs.hosts(name).size() == 1
+                && settings.starts().isEmpty()
+                && settings.dependsOn().isEmpty()
+                && ServerChoice.real(settings).isPresent();
+    }
+
+    /// The warm-up lasts until the clients are ready, so until their service has started.
+    private static Duration limit(Scenario scenario, List<String> hosts) {
+        var warmup = scenario.phases().warmup();
+        return scenario.clients()
+                .filter(all ->
+                        all.clients().values().stream()
+                                .flatMap(it -> it.hosts().stream())
+                                .flatMap(it -> names(scenario, it.name()))
+                                .anyMatch(hosts::contains))
+                .map(it -> it.longestWarmup(warmup))
+                .orElse(warmup);
+    }
+
+    private static Stream<String> names(Scenario scenario, String target) {
+        var programs = (Programs) scenario.system();
+        return programs.programs().containsKey(target)
+                ? programs.hosts(target).stream()
+                : Stream.of(target);
+    }
+
+    List<String> hosts() {
+        return Stream.concat(Stream.of(host), servers.stream()).toList();
+    }
+
+    /// Everything that the result depends on, except the contents of the files that the steps read.
+    String key() {
+        var parts =
+                new ArrayList<Object>(
+                        List.of(
+                                limit,
+                                programs.startDate(),
+                                programs.stepTime(),
+                                programs.fileSystem(),
+                                programs.allowUnsupported(),
+                                RealMachine.current()));
+        Stream.of(Supervisor.class, NativeSpec.class, StepPlan.class, Simulation.class)
+                .forEach(it -> parts.add(BundledClasses.location(it).flatMap(FileStamp::of)));
+        for (var name : hosts()) {
+            var settings = programs.whole(name);
+            var launch = ProgramProcesses.nativeLaunch(programs, name).orElseThrow();
+            parts.addAll(
+                    List.of(
+                            name,
+                            settings.files(),
+                            launch.template(),
+                            new TreeMap<>(launch.defaults()),
+                            settings.server()));
+            Stream.concat(
+                            launch.before().stream(),
+                            Stream.of(launch.first()).filter(_ -> !name.equals(host)))
+                    .forEach(it ->
+                            parts.addAll(
+                                    List.of(
+                                            it.arguments(),
+                                            new TreeMap<>(it.environment()),
+                                            it.installations())));
+            settings.files().flatMap(ProgramFiles::folder).map(Path::of).stream()
+                    .flatMap(it -> Directories.files(it).stream().sorted())
+                    .forEach(it -> parts.addAll(List.of(it, FileStamp.of(it))));
+        }
+        return parts.toString();
+    }
+}

@@ -1,0 +1,193 @@
+package io.faultline.scenario.execution;
+
+import io.faultline.kernel.Simulation;
+import io.faultline.model.runtime.NativeSpec;
+import io.faultline.model.runtime.patch.LinkedJdk;
+import io.faultline.model.runtime.patch.PatchedJdk;
+import io.faultline.report.Result;
+import io.faultline.scenario.Run;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.program.TransformedClassFiles;
+import io.faultline.scenario.worker.JvmCommand;
+import io.faultline.scenario.worker.SimulationHandle;
+import io.faultline.scenario.worker.WorkerJob;
+import io.faultline.scenario.worker.WorkerJvmPool;
+import io.faultline.supervisor.Supervisor;
+import io.faultline.toolchain.BundledClasses;
+import io.faultline.toolchain.CacheEntry;
+import io.faultline.toolchain.FileStamp;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/// A [LinkedJdk] in the user's cache, with an ahead-of-time cache of the classes that a worker
+/// loads, from which workers start several times faster. Each build of Faultline has its own.
+///
+/// A background process builds it after the first run of programs. Until then, and wherever that
+/// fails, workers patch the installed JDK. A run is the same either way, which the build checks
+/// before it declares the image ready.
+public final class WorkerImage {
+
+    private static final String KIND = "worker";
+
+    /// The options of a worker, one on each line.
+    private static final String OPTIONS = "options";
+
+    private static final String CACHE = "worker.aot";
+
+    /// Written last. It has the stamps of the other files, which are too large to hash at each
+    /// start.
+    private static final String READY = "ready";
+
+    private static final List<String> FILES =
+            List.of("bin/java", "lib/server/libjvm.so", "lib/modules", CACHE, OPTIONS);
+
+    /// After this time, a build that has not ended is tried again.
+    private static final Duration RETRY = Duration.ofDays(1);
+
+    private final Path directory;
+
+    WorkerImage(Path directory) {
+        this.directory = directory;
+    }
+
+    /// The image for this build; empty if Faultline does not run from its own jar.
+    public static Optional<WorkerImage> ours() {
+        var jar = System.getProperty("java.class.path");
+        if (jar.contains(File.pathSeparator) || !Files.isRegularFile(Path.of(jar))) {
+            return Optional.empty();
+        }
+        var key =
+                Stream.concat(
+                                Stream.of(
+                                        Path.of(jar),
+                                        Path.of(System.getProperty("java.home"), "lib", "modules")),
+                                Stream.of(
+                                                PatchedJdk.class,
+                                                NativeSpec.class,
+                                                Supervisor.class,
+                                                Simulation.class,
+                                                Result.class,
+                                                CacheEntry.class)
+                                        .flatMap(it -> BundledClasses.location(it).stream()))
+                        .map(it -> it.toAbsolutePath() + " " + FileStamp.of(it))
+                        .toList();
+        return Optional.of(
+                new WorkerImage(CacheEntry.of(KIND, key.toString()).directory().toAbsolutePath()));
+    }
+
+    /// How a worker starts from the image; empty unless that is ready and undamaged.
+    Optional<JvmCommand> command() {
+        try {
+            return Files.readString(directory.resolve(READY)).equals(stamps())
+                    ? Optional.of(withCache(Files.readAllLines(directory.resolve(OPTIONS))))
+                    : Optional.empty();
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
+    private String stamps() {
+        return FILES.stream().map(it -> FileStamp.of(directory.resolve(it))).toList().toString();
+    }
+
+    private JvmCommand withoutCache(List<String> options) {
+        return new JvmCommand(directory.resolve("bin/java"), options).and(ForkedRunner.tuning());
+    }
+
+    private JvmCommand withCache(List<String> options) {
+        return withoutCache(options)
+                .and(
+                        List.of(
+                                "-XX:AOTCache=" + directory.resolve(CACHE),
+                                "-XX:-AOTReplayTraining",
+                                "-Xlog:cds*=off,aot*=off:stderr"));
+    }
+
+    /// Reserves the image for a [#build], if this JVM has run programs without it.
+    ///
+    /// @return false if it is not needed, or if another process builds it or has failed to
+    public boolean reserve() {
+        if (!ForkedRunner.hasRunPrograms() || command().isPresent() || !LinkedJdk.isPossible()) {
+            return false;
+        }
+        try {
+            if (Files.exists(directory.resolve(READY))
+                    || Files.exists(directory)
+                            && Files.getLastModifiedTime(directory)
+                                    .toInstant()
+                                    .plus(RETRY)
+                                    .isBefore(Instant.now())) {
+                CacheEntry.delete(directory);
+            }
+            Files.createDirectory(directory);
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    private record LinkJob(String patch, String image) implements WorkerJob<Boolean> {
+
+        @Override
+        public Boolean run(Consumer<SimulationHandle> watcher) {
+            try {
+                LinkedJdk.link(Path.of(patch), Path.of(image));
+                return true;
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+
+    /// Builds a reserved image, and deletes all but one of those of other builds.
+    ///
+    /// @param training its run decides which classes are archived
+    /// @throws IOException if the image does not work
+    public void build(Scenario training) throws IOException {
+        CacheEntry.keepNewest(KIND, 2);
+        var jdk = PatchedJdk.key();
+        var patch = ForkedRunner.patch(jdk);
+        WorkerJvmPool.runOnce(
+                JvmCommand.UNPATCHED, new LinkJob(patch.toString(), directory.toString()), _ -> {});
+        var options = new ArrayList<>(LinkedJdk.options(patch));
+        options.add(TransformedClassFiles.option(jdk));
+        Files.write(directory.resolve(OPTIONS), options);
+
+        var job = RunJob.of(training.drawn(), new Run.Options("", ""));
+        var expected = fingerprint(JvmCommand.of(ForkedRunner.options("Linux")), job);
+        var recording = directory.resolve("training");
+        var configuration = "-XX:AOTConfiguration=" + recording;
+        WorkerJvmPool.runToExit(
+                withoutCache(options).and(List.of("-XX:AOTMode=record", configuration)), job);
+        dump(withCache(options).and(List.of("-XX:AOTMode=create", configuration)));
+        Files.delete(recording);
+        if (!expected.equals(fingerprint(withCache(options).and(List.of("-XX:AOTMode=on")), job))) {
+            throw new IOException("a run in the linked JDK differs from one in the patched JDK");
+        }
+        Files.writeString(directory.resolve(READY), stamps());
+    }
+
+    private static String fingerprint(JvmCommand command, RunJob job) {
+        return WorkerJvmPool.runOnce(command, job, _ -> {}).fingerprint();
+    }
+
+    private static void dump(JvmCommand command) throws IOException {
+        var process = new ProcessBuilder(command.words()).redirectErrorStream(true).start();
+        var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (process.onExit().join().exitValue() != 0) {
+            throw new IOException("the JVM cannot archive its classes: " + output);
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package io.faultline.scenario.program;
+
+import io.faultline.kernel.Simulation;
+import io.faultline.kernel.SimulationException;
+import io.faultline.kernel.Trace;
+import io.faultline.model.ModelSettings;
+import io.faultline.model.Part;
+import io.faultline.model.Protocol;
+import io.faultline.model.World;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.cluster.Topology;
+import io.faultline.model.observation.ProgramObserved.ProgramExited;
+import io.faultline.model.runtime.NativeSpec;
+import io.faultline.model.runtime.UnsupportedInSimulation;
+import io.faultline.scenario.format.Binder;
+import io.faultline.scenario.format.Problems;
+import io.faultline.scenario.format.YamlReader;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/// A simulation of native programs without faults, with a fixed seed, whose purpose is the files
+/// that they write. It must run in a worker JVM, so that these do not depend on the user.
+public final class SetupSimulation implements AutoCloseable {
+
+    /// How long a server may take to stop, which is more than its stop timeout.
+    private static final Duration SHUTDOWN = Duration.ofSeconds(30);
+
+    private final Simulation simulation = new Simulation(0);
+    private World world;
+
+    /// @param hosts each runs on the node of its name
+    public SetupSimulation(List<NativeSpec> hosts) {
+        var names = hosts.stream().map(it -> '"' + it.node().name() + '"').toList();
+        simulation.within(() -> {
+            var topology = defaults(Topology.class, "{ partitions: 0, names: " + names + " }");
+            world =
+                    new World(
+                            new ModelSettings(
+                                    topology,
+                                    defaults(Protocol.class, "{}"),
+                                    Optional.empty(),
+                                    false),
+                            hosts.stream().<Part>map(it -> it.named(it.node().name())).toList());
+            world.start();
+        });
+        simulation.listen(entry -> {
+            if (entry.what() instanceof ProgramExited) {
+                simulation.stop();
+            }
+        });
+    }
+
+    private static <T extends Record> T defaults(Class<T> type, String yaml) {
+        var problems = new Problems();
+        return new Binder(problems)
+                .bind(type, YamlReader.read("", yaml, problems).orElseThrow(), "")
+                .orElseThrow();
+    }
+
+    /// Runs until the next program exits, or for at most some virtual time.
+    ///
+    /// @return whether a host's program has exited with 0
+    /// @throws UnsupportedInSimulation if a program cannot be simulated
+    public boolean awaitSuccess(NodeId host, Duration limit) {
+        int known = simulation.trace().size();
+        try {
+            simulation.runUntil(simulation.now().plus(limit));
+        } catch (SimulationException e) {
+            throw e.getCause() instanceof UnsupportedInSimulation unsupported ? unsupported : e;
+        }
+        return simulation.trace().stream()
+                .skip(known)
+                .anyMatch(it ->
+                        it.actor().equals(host.name())
+                                && it.what() instanceof ProgramExited exit
+                                && exit.code() == 0);
+    }
+
+    /// Stops a server gracefully.
+    ///
+    /// @return whether it has exited with 0
+    public boolean stop(NodeId host) {
+        simulation.within(() -> world.node(host).leave(() -> {}));
+        return awaitSuccess(host, SHUTDOWN);
+    }
+
+    public Trace trace() {
+        return simulation.trace();
+    }
+
+    public World world() {
+        return world;
+    }
+
+    @Override
+    public void close() {
+        NativeSpec.discardProcesses(world);
+    }
+}

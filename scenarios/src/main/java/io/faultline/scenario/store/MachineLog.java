@@ -1,0 +1,45 @@
+package io.faultline.scenario.store;
+
+import io.faultline.scenario.Run;
+import io.faultline.scenario.execution.MachineInputs;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// Collects what the native programs of a search have used of the machine, for one
+/// [MachineManifest] of all its runs. Thread-safe.
+public final class MachineLog {
+
+    private final Set<MachineInputs.OpenedFile> files = new HashSet<>(); // sorted when written
+    private Optional<MachineInputs> latest = Optional.empty();
+
+    public synchronized void add(Run run) {
+        run.remains()
+                .machine()
+                .ifPresent(it -> {
+                    files.addAll(it.files());
+                    latest = Optional.of(it);
+                });
+    }
+
+    /// @param isResumed whether the directory's manifest describes earlier runs of the same search
+    public synchronized void write(Path folder, boolean isResumed) throws IOException {
+        var earlier = isResumed ? MachineManifest.in(folder) : Optional.<MachineManifest>empty();
+        if (latest.isPresent()) {
+            var own =
+                    MachineManifest.of(
+                            new MachineInputs(
+                                    latest.get().kernel(),
+                                    latest.get().processor(),
+                                    List.copyOf(files)));
+            earlier.map(own::and).orElse(own).write(folder);
+        } else if (!isResumed) {
+            Files.deleteIfExists(folder.resolve(MachineManifest.NAME));
+        }
+    }
+}

@@ -1,0 +1,106 @@
+package io.faultline.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.scenario.service.ServiceKind;
+
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/// The steps before a command run once for all seeds, unless that could change a verdict.
+class CachedStepsTest {
+
+    /// The step stores a random token in a file.
+    private static final String SCENARIO =
+            """
+            apiVersion: faultline/v2
+            name: steps
+            programs:
+              app:
+                command: [sh, -c, "cat token; sync; sleep 60"]
+                before: [{ command: [sh, step] }]
+            phases: { warmup: 2s, chaos: 5s }
+            """;
+
+    private static final String STEP = "echo migrating; od -An -N8 -tx8 /dev/urandom >>token\n";
+
+    @TempDir private Path project;
+
+    @BeforeAll
+    static void needsTheSupervisor() {
+        ServerScenarios.assumeSupervisor();
+    }
+
+    private Sketch sketch(String step) throws IOException {
+        Files.writeString(project.resolve("step"), step);
+        return Sketch.of(Source.of(Files.writeString(project.resolve("steps.yaml"), SCENARIO)));
+    }
+
+    private static List<String> printed(Sketch sketch, long seed) {
+        return ServerScenarios.printed(sketch.run(seed), "app");
+    }
+
+    private static void assertThatEachSeedRunsTheStep(Sketch sketch) {
+        assertThat(printed(sketch, 1)).contains("migrating").isNotEqualTo(printed(sketch, 2));
+    }
+
+    @Test
+    void everySeedStartsFromTheSameResultUntilAFileThatTheStepReadChanges() throws IOException {
+        var sketch = sketch(STEP);
+
+        assertThat(printed(sketch, 1))
+                .hasSize(2)
+                .startsWith("migrating")
+                .isEqualTo(printed(sketch, 2));
+        assertThat(printed(sketch(STEP + "echo edited"), 1)).hasSize(3).contains("edited");
+    }
+
+    @Test
+    void aWipedHostRunsTheStepOnItsOriginalFiles() throws IOException {
+        var printed = printed(sketch(STEP).fault("{ at: 1s, for: 1s, wipe: { nodes: [app] } }"), 1);
+
+        assertThat(printed).hasSize(4).filteredOn("migrating"::equals).hasSize(2);
+    }
+
+    @Test
+    void aStepThatAFaultCanReachRunsInEachSeed() throws IOException {
+        assertThatEachSeedRunsTheStep(sketch(STEP + "sleep 3"));
+    }
+
+    @Test
+    void aStepThatNeedsAnotherProgramRunsInEachSeed() throws IOException {
+        assertThatEachSeedRunsTheStep(
+                sketch(STEP + "bash -c ': </dev/tcp/other/80'; true")
+                        .with("programs.other", "{ command: [sleep, 60] }"));
+    }
+
+    @Test
+    void theStepOfAProgramWithAStartTimeRunsInEachSeed() throws IOException {
+        assertThatEachSeedRunsTheStep(sketch(STEP).with("programs.app.starts", "0s"));
+    }
+
+    @Test
+    void whatAStepHasCommittedToPostgresSurvivesAPowerFailure() throws IOException {
+        ServerScenarios.assumeServer(ServiceKind.POSTGRES);
+        var psql = "$(ls /usr/lib/postgresql/*/bin/psql | tail -n 1) -h db -U shop -Atqc ";
+        InstalledPrograms.assume("psql");
+        Files.writeString(project.resolve("serve"), "sleep 5; " + psql + "'TABLE token'");
+        var sketch =
+                sketch(psql + "'CREATE TABLE token AS SELECT 1 + random()'")
+                        .with("programs.db", "{ service: postgres }")
+                        .with("programs.app.command", "[sh, serve]")
+                        .fault("{ at: 0s, for: 1s, crash: { nodes: [db] } }");
+
+        assertThat(printed(sketch, 1))
+                .isEqualTo(printed(sketch, 2))
+                .singleElement()
+                .asString()
+                .startsWith("1.");
+    }
+}

@@ -1,0 +1,130 @@
+package io.faultline.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+
+/// A command runs in the same way wherever, and with whatever permissions, its files are installed.
+class UserIndependenceTest {
+
+    @TempDir private Path place;
+
+    @BeforeAll
+    static void needsTheSupervisor() {
+        ServerScenarios.assumeSupervisor();
+    }
+
+    private Path write(String file, String text, String permissions) throws IOException {
+        Files.createDirectories(place.resolve(file).getParent());
+        return Files.setPosixFilePermissions(
+                Files.writeString(place.resolve(file), text),
+                PosixFilePermissions.fromString(permissions));
+    }
+
+    private List<String> printed(String directory, String command) throws IOException {
+        var scenario =
+                InlineRuns.scenario(
+                        "programs: { app: { command: %s, directory: %s } }\nphases: { chaos: 5s }",
+                        command, Files.createDirectories(place.resolve(directory)));
+        return ServerScenarios.printed(Run.of(scenario, "", ""), "app");
+    }
+
+    private List<String> shell(String directory, String script) throws IOException {
+        return printed(directory, "[bash, -c, '%s']".formatted(script.replace("$", "$$")));
+    }
+
+    @Test
+    void theUmaskAndTimeOfACheckoutDoNotShow() throws IOException {
+        write("open/data", "", "rw-rw-r--");
+        write("open/node_modules/a", "", "rw-rw-r--");
+        write("closed/data", "", "rw-------");
+        Files.setLastModifiedTime(
+                write("closed/node_modules/a", "", "rw-------"), FileTime.fromMillis(0));
+        var script = "stat -c %a.%Y data node_modules/a; cat data; stat -c %a.%Y data";
+
+        assertThat(shell("open", script)).hasSize(3).isEqualTo(shell("closed", script));
+    }
+
+    @Test
+    void anInstallationHasAFixedNameAndItsRealOneLeadsThere() throws IOException {
+        var home = place.toRealPath().resolve("tools/tool-1.0");
+        write(
+                "tools/tool-1.0/bin/tool",
+                "#!/bin/sh\necho $0; realpath " + home + "/bin/tool",
+                "rwx------");
+
+        assertThat(printed("project", "[" + home + "/bin/tool]"))
+                .containsExactly("/runtimes/1/bin/tool", "/runtimes/1/bin/tool");
+    }
+
+    @Test
+    void theSizeOfTheLoadersCacheIsRounded() throws IOException {
+        assertThat(shell("project", "stat -c %s /etc/ld.so.cache")).containsExactly("1048576");
+    }
+
+    @Test
+    void notEvenRootPassesADirectoryWithoutSearchPermission() throws IOException {
+        assertThat(
+                        shell(
+                                "project",
+                                "mkdir d; echo found >d/f; cat d/f; chmod 600 d; cat d/f; chmod 700"
+                                        + " d"))
+                .containsExactly("found", "cat: d/f: Permission denied");
+    }
+
+    @Test
+    void moreSystemCallsDoNotChangeTheRandomBytes() throws IOException {
+        var draw = "exec od -An -N8 -tx8 /dev/urandom";
+
+        assertThat(shell("project", draw))
+                .hasSize(1)
+                .isEqualTo(shell("project", "for i in {1..100}; do : >file; done; " + draw));
+    }
+
+    @Test
+    void pythonFindsBytecodeWhetherOrNotItHasRunOutside() throws IOException {
+        InstalledPrograms.assume("python3");
+        var module = write("project/node_modules/dep.py", "X = 1\n", "rw-r--r--");
+        write(
+                "project/app.py",
+                """
+                import os, sys
+                sys.path.append("node_modules")
+                sys.addaudithook(lambda event, _: event == "compile" and print("compiles"))
+                import dep
+                print(dep.X, os.listdir("node_modules"))
+                """,
+                "rw-r--r--");
+        var before = printed("project", "[python3, app.py]");
+        RealLinux.execute("python3", "-m", "py_compile", module.toString());
+
+        assertThat(module.resolveSibling("__pycache__")).isNotEmptyDirectory();
+        assertThat(printed("project", "[python3, app.py]"))
+                .isEqualTo(before)
+                .containsExactly("1 ['dep.py']");
+    }
+
+    @Test
+    void pythonRunsTheSourceThatTheHostHasNow() throws IOException {
+        InstalledPrograms.assume("python3");
+        write("project/own.py", "print('first')\n", "rw-r--r--");
+        write("project/broken.py", "def\n", "rw-r--r--");
+
+        assertThat(
+                        shell(
+                                "project",
+                                "python3 -m own; ls; sed -i s/first/other/ own.py; python3 -m own;"
+                                        + " python3 -m broken"))
+                .startsWith("first", "broken.py", "own.py", "other")
+                .endsWith("SyntaxError: invalid syntax");
+    }
+}

@@ -1,0 +1,76 @@
+package io.faultline.toolchain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.ZoneOffset;
+
+/// A cached hash is that of the file's present content.
+@DisabledOnOs(OS.WINDOWS)
+class FileHashesTest {
+
+    /// The first example of FIPS 180-2.
+    private static final String OF_ABC =
+            "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad";
+
+    private static final Clock LATER = Clock.offset(Clock.systemUTC(), Duration.ofMinutes(1));
+
+    @TempDir private Path directory;
+
+    private Path cache() {
+        return directory.resolve("hashes");
+    }
+
+    private Path file(String text) throws IOException {
+        return Files.writeString(directory.resolve("file"), text);
+    }
+
+    @Test
+    void anotherProcessFindsTheHashInTheCache() throws IOException {
+        var file = file("abc");
+
+        assertThat(new FileHashes(cache(), LATER).hash(file)).isEqualTo(OF_ABC);
+        assertThat(new FileHashes(cache(), LATER).hash(file)).isEqualTo(OF_ABC);
+        assertThat(Files.readAllLines(cache())).hasSize(1);
+    }
+
+    @Test
+    void aFileThatHasJustChangedIsNotCached() throws IOException {
+        var file = file("abc");
+        var justNow = Clock.fixed(Files.getLastModifiedTime(file).toInstant(), ZoneOffset.UTC);
+
+        assertThat(new FileHashes(cache(), justNow).hash(file)).isEqualTo(OF_ABC);
+        assertThat(cache()).doesNotExist();
+    }
+
+    @Test
+    void aReplacementWithTheSameSizeAndTimeIsHashedAgain() throws IOException {
+        var hashes = new FileHashes(cache(), LATER);
+        var file = file("xyz");
+        hashes.hash(file);
+        var other = Files.writeString(directory.resolve("other"), "abc");
+        Files.setLastModifiedTime(other, Files.getLastModifiedTime(file));
+        Files.move(other, file, StandardCopyOption.REPLACE_EXISTING);
+
+        assertThat(hashes.hash(file)).isEqualTo(OF_ABC);
+    }
+
+    @Test
+    void aDamagedLineIsIgnored() throws IOException {
+        var file = file("abc");
+        new FileHashes(cache(), LATER).hash(file);
+        Files.writeString(cache(), Files.readString(cache()).replace(" ba78", " 0000"));
+
+        assertThat(new FileHashes(cache(), LATER).hash(file)).isEqualTo(OF_ABC);
+    }
+}
