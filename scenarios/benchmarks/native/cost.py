@@ -15,6 +15,7 @@ import signal
 import statistics
 import subprocess
 import tempfile
+import time
 
 SECONDS = 30
 PR_SET_CHILD_SUBREAPER = 36
@@ -154,17 +155,38 @@ def compare_runs(options, scenario, out):
         print(f"{scenario.name}  {launcher}  {spread(times)}  {count} stops, {each:.0f} µs each", flush=True)
 
 
+def family_seconds(pid):
+    """The processor time of a running process and its descendants (proc_pid_stat(5))."""
+    process = Path("/proc", str(pid))
+    try:
+        ticks = sum(map(int, (process / "stat").read_text().rpartition(")")[2].split()[11:15]))
+        children = " ".join(it.read_text() for it in process.glob("task/*/children")).split()
+    except (FileNotFoundError, ProcessLookupError):
+        return 0
+    return ticks / os.sysconf("SC_CLK_TCK") + sum(map(family_seconds, children))
+
+
+def further_seeds(launcher, scenario, count, out):
+    """The processor time between the ends of the runs of one search. Its last run is not counted."""
+    command = [launcher, "search", str(scenario), "--seeds", f"1..{count + 2}", "--out", str(out)]
+    command += ["--jobs", "1", "--recheck", "0%"]
+    log = out / "runs.ndjson"
+    ends = []
+    with subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as search:
+        while search.poll() is None and len(ends) <= count:
+            if log.exists() and len(log.read_text().splitlines()) > len(ends):
+                ends.append(family_seconds(search.pid))
+            time.sleep(0.02)
+        search.terminate()
+    await_descendants()
+    shutil.rmtree(out)
+    return [after - before for before, after in zip(ends, ends[1:])]
+
+
 def compare_seeds(options, scenario, out):
-    def search(launcher, last):
-        shutil.rmtree(out / "search", ignore_errors=True)
-        command = [launcher, "search", str(scenario), "--seeds", f"1..{last}", "--out", str(out / "search")]
-        return seconds([*command, "--jobs", "1", "--recheck", "0%"])
-
-    def further(launcher):
-        return (search(launcher, 1 + options.seeds) - search(launcher, 1)) / options.seeds
-
-    for launcher, times in in_turn(options.launcher, options.rounds, further).items():
-        print(f"{scenario.name}  {launcher}  {spread(times)} for each further seed", flush=True)
+    for launcher in options.launcher:
+        times = further_seeds(launcher, scenario, options.seeds, out / "search")
+        print(f"{scenario.name}  {launcher}  {spread(times)} for each of {len(times)} further seeds", flush=True)
 
 
 def main():

@@ -12,6 +12,7 @@ clients:
   buyer:
     http: { hosts: shop, timeout: 700ms, retries: 2 }
     sql: { hosts: db, database: shop }
+    rate: 40/s
     write: { post: /orders, body: $id }
     list: { query: select ref from orders }
 phases: { chaos: 3s, quiet: 2s, verify: 1s }
