@@ -79,21 +79,14 @@ final class MetadataLog {
     long addResize(long time, Inode file) {
         nextOrder();
         if (model == FileSystemModel.LINUX) {
-            append(new Entry(order, time, file, null));
+            entries.add(new Entry(order, time, file, null));
         }
         return order;
     }
 
     /// @param createsInode whether it makes a new file, and not just a new name
     void add(long time, EntryChange change, boolean createsInode) {
-        append(new Entry(nextOrder(), time, createsInode ? change.subject() : null, change));
-    }
-
-    private void append(Entry entry) {
-        Invariants.check(
-                entries.isEmpty() || entries.getLast().time <= entry.time,
-                "the journal is in the order of time");
-        entries.add(entry);
+        entries.add(new Entry(nextOrder(), time, createsInode ? change.subject() : null, change));
     }
 
     /// The attributes of a file or directory have changed, as its timestamps do with every write.
@@ -134,7 +127,8 @@ final class MetadataLog {
         }
     }
 
-    /// Everything from before a time is durable.
+    /// Everything from before a time is durable, up to the first later entry. The times need not
+    /// ascend, because the clock of a Java thread can run ahead within its step.
     void storeUntil(long time) {
         while (!entries.isEmpty() && entries.getFirst().time < time) {
             removeFirst();

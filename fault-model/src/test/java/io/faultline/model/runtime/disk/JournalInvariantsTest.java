@@ -1,7 +1,9 @@
 package io.faultline.model.runtime.disk;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.faultline.kernel.random.RandomStreams;
 import io.faultline.linux.Disk;
 
 import org.junit.jupiter.api.Test;
@@ -13,11 +15,14 @@ class JournalInvariantsTest {
     private final MetadataLog journal = new MetadataLog(FileSystemModel.LINUX, _ -> {});
 
     @Test
-    void anEntryCannotBeOlderThanTheOneBeforeIt() {
-        journal.addResize(5, FILE);
-        journal.addResize(5, FILE);
+    void anEntryWithAnEarlierTimeDoesNotBecomeDurableBeforeItsPredecessor() {
+        long first = journal.addResize(5, FILE);
+        journal.addResize(4, FILE);
+        journal.storeUntil(5);
 
-        assertThatThrownBy(() -> journal.addResize(4, FILE)).hasMessageContaining("order of time");
+        var outcome = journal.powerOff(new RandomStreams(1).stream("disk"), true);
+
+        assertThat(outcome.failure().firstLost()).isEqualTo(first);
     }
 
     @Test
