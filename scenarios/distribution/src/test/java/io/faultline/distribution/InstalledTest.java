@@ -98,6 +98,7 @@ class InstalledTest {
                   %s
                 phases: { chaos: 5s }
                 faults: [{ at: 1s, for: 1s, crash: { nodes: [shell] } }]
+                expect: { observed: [{ printed: { line: /tmp/ } }] }
                 """
                         .formatted(withJava ? "java: { main: Drivers.java }" : ""));
         var run =

@@ -45,6 +45,8 @@ public final class TrainingServer {
                         new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8)
                                 + "\n");
             } else {
+                // A stack trace shows whether the JDK's modules look the same in every worker.
+                Thread.dumpStack();
                 body = "[" + String.join(",", Files.readAllLines(ITEMS)) + "]";
             }
             var bytes = body.getBytes(StandardCharsets.UTF_8);

@@ -4,7 +4,9 @@ import io.faultline.client.Entries;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.JarURLConnection;
 import java.net.URISyntaxException;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -25,12 +27,19 @@ public final class BundledClasses {
     /// The jar or directory that contains a class; empty if that is not a file.
     public static Optional<Path> location(Class<?> type) {
         try {
-            return Optional.of(type.getProtectionDomain().getCodeSource().getLocation().toURI())
+            var source = type.getProtectionDomain().getCodeSource().getLocation();
+            return Optional.of((source == null ? jarOf(type) : source).toURI())
                     .filter(uri -> "file".equals(uri.getScheme()))
                     .map(Path::of);
-        } catch (URISyntaxException _) {
+        } catch (URISyntaxException | IOException _) {
             return Optional.empty();
         }
+    }
+
+    /// A class from an AOT cache has no location if its jar has moved since the cache was made.
+    private static URL jarOf(Class<?> type) throws IOException {
+        var file = type.getResource("/" + type.getName().replace('.', '/') + ".class");
+        return ((JarURLConnection) file.openConnection()).getJarFileURL();
     }
 
     /// A class path entry with only the classes of [io.faultline.client].

@@ -5,16 +5,22 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.lang.classfile.ClassFile;
+import java.lang.classfile.attribute.ModuleHashInfo;
 import java.lang.classfile.attribute.ModuleHashesAttribute;
 import java.lang.classfile.attribute.ModulePackagesAttribute;
 import java.lang.classfile.constantpool.PackageEntry;
 import java.lang.constant.PackageDesc;
 import java.lang.module.ModuleFinder;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,6 +41,7 @@ import java.util.zip.ZipOutputStream;
 /// other libraries of the installed JDK, which remains `java.home`.
 public final class LinkedJdk {
 
+    private static final String HASH = "SHA-256";
     private static final String JLINK = "jlink";
     private static final String DESCRIPTOR = "module-info.class";
 
@@ -60,9 +67,15 @@ public final class LinkedJdk {
         var jars = Files.createDirectories(image.resolve("jars"));
         try (var modules =
                 Files.list(FileSystems.getFileSystem(URI.create("jrt:/")).getPath("/modules"))) {
-            for (var module : modules.toList()) {
+            var hashes = new HashMap<String, byte[]>(); // never iterated
+            // The descriptor of java.base has the hashes of the others.
+            for (var module :
+                    modules.sorted(Comparator.comparing(it -> it.endsWith(InstalledJdk.BASE)))
+                            .toList()) {
                 var name = module.getFileName().toString();
-                write(contents(module, PatchedJdk.jar(patch, name)), PatchedJdk.jar(jars, name));
+                var contents = contents(module, PatchedJdk.jar(patch, name), hashes);
+                hashes.put(name, hash(contents));
+                write(contents, PatchedJdk.jar(jars, name));
             }
         }
         var linked = image.resolve("linked");
@@ -116,7 +129,8 @@ public final class LinkedJdk {
     }
 
     /// The files of an installed module by name, with those of its patch, if that exists.
-    private static Map<String, byte[]> contents(Path module, Path patch) throws IOException {
+    private static Map<String, byte[]> contents(Path module, Path patch, Map<String, byte[]> hashes)
+            throws IOException {
         var contents = new TreeMap<String, byte[]>();
         try (var files = Files.walk(module)) {
             for (var file : files.filter(Files::isRegularFile).toList()) {
@@ -134,12 +148,15 @@ public final class LinkedJdk {
                 }
             }
         }
-        contents.put(DESCRIPTOR, descriptor(contents.get(DESCRIPTOR), packages));
+        contents.put(DESCRIPTOR, descriptor(contents.get(DESCRIPTOR), packages, hashes));
         return contents;
     }
 
-    /// Adds packages to a module's descriptor, and drops its hashes of other modules.
-    private static byte[] descriptor(byte[] original, Set<String> added) {
+    /// Adds packages to a module's descriptor, and updates its hashes of other modules, which
+    /// `jlink` checks. They cannot be dropped: a stack trace shows the version of a module that has
+    /// no hash.
+    private static byte[] descriptor(
+            byte[] original, Set<String> added, Map<String, byte[]> hashes) {
         return ClassFile.of()
                 .transformClass(
                         ClassFile.of().parse(original),
@@ -151,10 +168,38 @@ public final class LinkedJdk {
                                                         .map(PackageEntry::asSymbol),
                                                 added.stream().map(PackageDesc::of));
                                 to.with(ModulePackagesAttribute.ofNames(all.distinct().toList()));
-                            } else if (!(element instanceof ModuleHashesAttribute)) {
+                            } else if (element instanceof ModuleHashesAttribute recorded) {
+                                var updated =
+                                        recorded.hashes().stream()
+                                                .map(it ->
+                                                        ModuleHashInfo.of(
+                                                                it.moduleName(),
+                                                                hashes.getOrDefault(
+                                                                        it.moduleName()
+                                                                                .name()
+                                                                                .stringValue(),
+                                                                        it.hash())))
+                                                .toList();
+                                to.with(ModuleHashesAttribute.of(HASH, updated));
+                            } else {
                                 to.with(element);
                             }
                         });
+    }
+
+    /// As `jdk.internal.module.ModuleHashes` computes it, from the files in the order of their
+    /// names.
+    private static byte[] hash(Map<String, byte[]> contents) {
+        try {
+            var digest = MessageDigest.getInstance(HASH);
+            contents.forEach((name, bytes) -> {
+                digest.update(name.getBytes(StandardCharsets.UTF_8));
+                digest.update(bytes);
+            });
+            return digest.digest();
+        } catch (NoSuchAlgorithmException e) {
+            throw new AssertionError("every JDK has SHA-256", e);
+        }
     }
 
     private static void write(Map<String, byte[]> contents, Path file) throws IOException {
