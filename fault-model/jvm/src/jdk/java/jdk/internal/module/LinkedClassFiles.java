@@ -29,11 +29,9 @@ public final class LinkedClassFiles {
         private static final BasicImageReader READER = ProgramThreads.outside(Image::open);
 
         private static BasicImageReader open() {
+            var modules = VM.getSavedProperty("faultline.linked");
             try {
-                return VM.getSavedProperty("faultline.linked") != null
-                        ? BasicImageReader.open(
-                                Path.of(VM.getSavedProperty("sun.boot.library.path"), "modules"))
-                        : null;
+                return modules == null ? null : BasicImageReader.open(Path.of(modules));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

@@ -75,19 +75,15 @@ class InstalledTest {
         processesAbout(stored).forEach(process -> process.onExit().join());
     }
 
-    /// With the caches, a Java client runs in the linked JDK, and the shell alone in the command's
-    /// JVM.
+    /// With the caches, a declared client runs in the linked JDK, and the shell alone in the
+    /// command's JVM.
     @ParameterizedTest
     @Tag("slow")
     @Tag("commands")
     @ValueSource(booleans = {false, true})
-    void neitherItsCachesNorTheLocaleAndUmaskChangeARunOfPrograms(boolean withJava)
+    void neitherItsCachesNorTheLocaleAndUmaskChangeARunOfPrograms(boolean withClient)
             throws Exception {
         var project = Files.createDirectory(folder.resolve("project"));
-        Files.writeString(
-                project.resolve("Drivers.java"),
-                "void main() { IO.println(java.sql.DriverManager.drivers().count() + \" \" + new"
-                        + " Object().hashCode()); }");
         Files.writeString(
                 project.resolve("app.yaml"),
                 """
@@ -95,16 +91,21 @@ class InstalledTest {
                 name: app
                 programs:
                   shell: { command: [sh, -c, "ls -l . /; for n in 1 2 3 4; do touch r\\u00e9sum\\u00e9$$n; done; sleep 9"] }
-                  %s
+                %s
                 phases: { chaos: 5s }
                 faults: [{ at: 1s, for: 1s, crash: { nodes: [shell] } }]
                 expect: { observed: [{ printed: { line: /tmp/ } }] }
                 """
-                        .formatted(withJava ? "java: { main: Drivers.java }" : ""));
+                        .formatted(
+                                withClient
+                                        ? "clients: { readyWithin: 2s, c: { http: { hosts: shell },"
+                                              + " write: { post: /, body: $id }, list: { get: / } }"
+                                              + " }"
+                                        : ""));
         var run =
-                "exec '"
+                "'"
                         + home.resolve("faultline")
-                        + "' run app.yaml --json --out ../out 2>/dev/null";
+                        + "' run app.yaml --json --out ../out 2>/dev/null || true";
         environment.remove("CI");
 
         var first = output(project, "sh", "-c", "umask 077; export LC_ALL=C; " + run);

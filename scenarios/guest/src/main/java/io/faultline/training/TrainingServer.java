@@ -3,6 +3,8 @@ package io.faultline.training;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
+import jdk.net.ExtendedSocketOptions;
+
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
@@ -22,6 +24,7 @@ public final class TrainingServer {
 
     public static void main(String[] arguments) throws IOException {
         append("");
+        System.out.println(ExtendedSocketOptions.TCP_KEEPIDLE); // This loads a library of the JDK.
         var server = HttpServer.create(new InetSocketAddress(PORT), 0);
         server.setExecutor(Executors.newCachedThreadPool());
         server.createContext("/", TrainingServer::handle);

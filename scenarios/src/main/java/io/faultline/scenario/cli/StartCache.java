@@ -26,8 +26,8 @@ import java.util.Optional;
 ///
 /// A background process creates it with a training run after the first run or search, so that no
 /// run waits for it. The launcher script names the file after the build and passes it to the JVM,
-/// which ignores a cache from another JVM. After the first run of programs it is created again,
-/// with a training run of programs that also builds the [WorkerImage].
+/// which ignores a cache from another JVM. After the first run of native programs it is created
+/// again, with a training run of programs that also builds the [WorkerImage].
 ///
 /// @param file the cache file
 /// @param jar Faultline's jar

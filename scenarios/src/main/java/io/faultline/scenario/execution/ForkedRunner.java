@@ -5,11 +5,14 @@ import io.faultline.kernel.Trace;
 import io.faultline.model.RecordCopier;
 import io.faultline.model.runtime.patch.PatchedJdk;
 import io.faultline.report.chart.ClusterMap;
+import io.faultline.scenario.Programs;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
+import io.faultline.scenario.program.ProgramCode;
+import io.faultline.scenario.program.ServerChoice;
 import io.faultline.scenario.program.TransformedClassFiles;
 import io.faultline.scenario.worker.AbandonedJobException;
 import io.faultline.scenario.worker.JvmCommand;
@@ -25,6 +28,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /// Executes simulations in worker JVMs, whose patched JDK runs programs in virtual time. Each
 /// worker executes one run at a time.
@@ -35,20 +39,46 @@ final class ForkedRunner implements SimulationRunner {
 
     private static final Path HUGE_PAGES = Path.of("/sys/kernel/mm/transparent_hugepage");
 
-    /// Started when the first program runs.
-    private static WorkerJvmPool all;
+    /// They start a worker when it is first needed.
+    private static final WorkerJvmPool PATCHED = new WorkerJvmPool(ForkedRunner::patched);
+
+    private static final WorkerJvmPool LINKED =
+            new WorkerJvmPool(() ->
+                    WorkerImage.ours()
+                            .flatMap(WorkerImage::command)
+                            .orElseGet(ForkedRunner::patched));
+
+    private static final AtomicBoolean HAS_RUN_NATIVE_PROGRAMS = new AtomicBoolean();
+
+    private final Scenario planned;
+
+    ForkedRunner(Scenario scenario) {
+        planned = scenario;
+    }
+
+    /// Whether all hosts but the declared clients are native.
+    private boolean isNative() {
+        return planned.system() instanceof Programs programs
+                && programs.code().stream()
+                        .map(ProgramCode::settings)
+                        .allMatch(it ->
+                                it.command().isPresent() || ServerChoice.real(it).isPresent());
+    }
 
     @Override
     public SimulationOutput run(Scenario scenario, Run.Options options) {
         var job = RunJob.of(scenario, options);
-        return WorkerBypass.take(scenario, options)
+        if (isNative()) {
+            HAS_RUN_NATIVE_PROGRAMS.set(true);
+        }
+        return isNative() && WorkerBypass.take(scenario, options)
                 ? job.simulate(scenario, options.watcher()::runs, InspectionPoints.none())
                 : run(job, options);
     }
 
-    private static SimulationOutput run(WorkerJob<SimulationOutput> job, Run.Options options) {
+    private SimulationOutput run(WorkerJob<SimulationOutput> job, Run.Options options) {
         try {
-            return (options.isFresh() ? all().fresh() : all())
+            return (options.isFresh() ? pool().fresh() : pool())
                     .run(
                             job,
                             options.watcher()::runs,
@@ -61,7 +91,7 @@ final class ForkedRunner implements SimulationRunner {
 
     @Override
     public void expectSeries() {
-        all().run(new SeriesJob(), _ -> {}, _ -> true, _ -> false);
+        pool().run(new SeriesJob(), _ -> {}, _ -> true, _ -> false);
     }
 
     @Override
@@ -107,16 +137,12 @@ final class ForkedRunner implements SimulationRunner {
         return false;
     }
 
-    private static synchronized WorkerJvmPool all() {
-        if (all == null) {
-            all =
-                    new WorkerJvmPool(() ->
-                            WorkerImage.ours()
-                                    .flatMap(WorkerImage::command)
-                                    .orElseGet(() ->
-                                            JvmCommand.of(options(System.getProperty("os.name")))));
-        }
-        return all;
+    private WorkerJvmPool pool() {
+        return isNative() && WorkerImage.ours().isPresent() ? LINKED : PATCHED;
+    }
+
+    private static JvmCommand patched() {
+        return JvmCommand.of(options(System.getProperty("os.name")));
     }
 
     /// Returns the JVM options of a worker.
@@ -173,8 +199,8 @@ final class ForkedRunner implements SimulationRunner {
         return options;
     }
 
-    static synchronized boolean hasRunPrograms() {
-        return all != null || WorkerBypass.wasTaken();
+    static boolean hasRunNativePrograms() {
+        return HAS_RUN_NATIVE_PROGRAMS.get();
     }
 
     private static ScenarioException unable(String why) {

@@ -19,7 +19,7 @@ public sealed interface SimulationRunner permits InProcessRunner, ForkedRunner {
     static SimulationRunner of(Scenario scenario) {
         return switch (scenario.system()) {
             case Model _ -> new InProcessRunner();
-            case Adapters _, Programs _ -> new ForkedRunner();
+            case Adapters _, Programs _ -> new ForkedRunner(scenario);
         };
     }
 

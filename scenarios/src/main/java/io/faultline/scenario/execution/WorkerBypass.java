@@ -1,11 +1,8 @@
 package io.faultline.scenario.execution;
 
 import io.faultline.kernel.Simulation;
-import io.faultline.scenario.Programs;
 import io.faultline.scenario.Run;
 import io.faultline.scenario.Scenario;
-import io.faultline.scenario.program.ProgramCode;
-import io.faultline.scenario.program.ServerChoice;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -19,8 +16,6 @@ public final class WorkerBypass {
 
     private static final AtomicBoolean IS_OPEN = new AtomicBoolean();
 
-    private static volatile boolean wasTaken;
-
     private WorkerBypass() {}
 
     /// Allows the next run to bypass the workers. The JVM must have no other purpose.
@@ -28,27 +23,12 @@ public final class WorkerBypass {
         IS_OPEN.set(true);
     }
 
-    /// Whether this run is the one.
+    /// Whether this run, of native programs, is the one.
     static boolean take(Scenario scenario, Run.Options options) {
-        boolean takes =
-                IS_OPEN.getAndSet(false)
-                        && !options.isFresh()
-                        && scenario.clients().isEmpty()
-                        && scenario.system() instanceof Programs programs
-                        && programs.code().stream()
-                                .map(ProgramCode::settings)
-                                .allMatch(it ->
-                                        it.command().isPresent()
-                                                || ServerChoice.real(it).isPresent())
-                        && isLikeWorker();
-        if (takes) {
-            wasTaken = true;
-        }
-        return takes;
-    }
-
-    static boolean wasTaken() {
-        return wasTaken;
+        return IS_OPEN.getAndSet(false)
+                && !options.isFresh()
+                && scenario.clients().isEmpty()
+                && isLikeWorker();
     }
 
     /// A worker has its own locale and umask, so that the user's do not reach a guest.

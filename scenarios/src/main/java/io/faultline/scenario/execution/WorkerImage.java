@@ -34,9 +34,12 @@ import java.util.stream.Stream;
 /// A [LinkedJdk] in the user's cache, with an ahead-of-time cache of the classes that a worker
 /// loads, from which workers start several times faster. Each build of Faultline has its own.
 ///
-/// A background process builds it after the first run of programs. Until then, and wherever that
-/// fails, workers patch the installed JDK. A run is the same either way, which the build checks
-/// before it declares the image ready.
+/// A background process builds it after the first run of native programs. Until then, and wherever
+/// that fails, workers patch the installed JDK. A run is the same either way, which the build
+/// checks before it declares the image ready.
+///
+/// It serves scenarios whose only Java code is that of declared clients. An arbitrary program can
+/// tell the two JDKs apart in more ways than one training run can check.
 public final class WorkerImage {
 
     private static final String KIND = "worker";
@@ -115,11 +118,13 @@ public final class WorkerImage {
                                 "-Xlog:cds*=off,aot*=off:stderr"));
     }
 
-    /// Reserves the image for a [#build], if this JVM has run programs without it.
+    /// Reserves the image for a [#build], if this JVM has run native programs without it.
     ///
     /// @return false if it is not needed, or if another process builds it or has failed to
     public boolean reserve() {
-        if (!ForkedRunner.hasRunPrograms() || command().isPresent() || !LinkedJdk.isPossible()) {
+        if (!ForkedRunner.hasRunNativePrograms()
+                || command().isPresent()
+                || !LinkedJdk.isPossible()) {
             return false;
         }
         try {
@@ -161,7 +166,7 @@ public final class WorkerImage {
         var patch = ForkedRunner.patch(jdk);
         WorkerJvmPool.runOnce(
                 JvmCommand.UNPATCHED, new LinkJob(patch.toString(), directory.toString()), _ -> {});
-        var options = new ArrayList<>(LinkedJdk.options(patch));
+        var options = new ArrayList<>(LinkedJdk.options(patch, directory));
         options.add(TransformedClassFiles.option(jdk));
         Files.write(directory.resolve(OPTIONS), options);
 

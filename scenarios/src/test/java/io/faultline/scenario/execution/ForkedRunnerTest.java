@@ -35,7 +35,9 @@ class ForkedRunnerTest {
         var scenario =
                 new ScenarioParser(Judge.VOCABULARY).parse(new Source("count", text), Map.of());
 
-        var trace = new ForkedRunner().traceUntil(scenario, SimTime.of(Duration.ofMillis(2500)));
+        var trace =
+                new ForkedRunner(scenario)
+                        .traceUntil(scenario, SimTime.of(Duration.ofMillis(2500)));
 
         assertThat(trace.all(Printed.class).map(Printed::line)).containsExactly("0", "1", "2");
     }

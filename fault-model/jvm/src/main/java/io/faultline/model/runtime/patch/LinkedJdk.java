@@ -118,12 +118,15 @@ public final class LinkedJdk {
         }
     }
 
-    /// The options for the `bin/java` of an image.
-    public static List<String> options(Path patch) {
+    /// The options for the `bin/java` of an image. A program can see only the installed JDK, so the
+    /// libraries that the JDK loads for it must be found there.
+    public static List<String> options(Path patch, Path image) {
+        var installed = Path.of(System.getProperty("java.home"));
         return Stream.concat(
                         Stream.of(
-                                "-Djava.home=" + System.getProperty("java.home"),
-                                "-Dfaultline.linked=true"),
+                                "-Djava.home=" + installed,
+                                "-Dsun.boot.library.path=" + installed.resolve("lib"),
+                                "-Dfaultline.linked=" + image.resolve(MODULES)),
                         PatchedJdk.commonOptions(patch).stream())
                 .toList();
     }
