@@ -152,7 +152,7 @@ def compare_runs(options, scenario, out):
     for launcher, times in in_turn(options.launcher, options.rounds, lambda it: seconds(run(it))).items():
         count = stops(run(launcher))
         each = 1e6 * statistics.median(times) / count
-        print(f"{scenario.name}  {launcher}  {spread(times)}  {count} stops, {each:.0f} µs each", flush=True)
+        print(f"{scenario.name}  {launcher}  {spread(times)}  {count} stops, {each:.0f} µs each with the start", flush=True)
 
 
 def family_seconds(pid):
