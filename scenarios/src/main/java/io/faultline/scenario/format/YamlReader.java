@@ -51,16 +51,21 @@ public final class YamlReader {
     private final String file;
     private final String[] lines;
     private final Problems problems;
+    private final Set<String> tags;
+    private final int mostAliases;
     private final Set<Node> open = Collections.newSetFromMap(new IdentityHashMap<>());
     private final Set<Node> anchored = Collections.newSetFromMap(new IdentityHashMap<>());
     private int aliases;
     private int repeated;
     private int values;
 
-    private YamlReader(String file, String text, Problems problems) {
+    private YamlReader(
+            String file, String text, Problems problems, Set<String> tags, int mostAliases) {
         this.file = file;
         this.lines = text.split("\r\n|\n|\r", -1);
         this.problems = problems;
+        this.tags = tags;
+        this.mostAliases = mostAliases;
     }
 
     /// Reads a text.
@@ -68,7 +73,14 @@ public final class YamlReader {
     /// @param file what to call it in error messages
     /// @return nothing if there were problems that leave nothing to go on with
     public static Optional<Yaml> read(String file, String text, Problems problems) {
-        return new YamlReader(file, text, problems).read(text);
+        return new YamlReader(file, text, problems, Set.of(), MOST_ALIASES).read(text);
+    }
+
+    /// Reads a file of another tool, which may use aliases freely and has tags of its own. A value
+    /// with one of these tags becomes a mapping from the tag to the value.
+    public static Optional<Yaml> readTagged(
+            String file, String text, Set<String> tags, Problems problems) {
+        return new YamlReader(file, text, problems, tags, MOST_REPEATED).read(text);
     }
 
     /// Reads a default, which is right.
@@ -130,7 +142,7 @@ public final class YamlReader {
                     Place.whole(file),
                     e.getMessage().contains("aliases")
                             ? "too many aliases; lists and mappings may be reused at most "
-                                    + MOST_ALIASES
+                                    + mostAliases
                                     + " times"
                             : "not valid YAML: " + e.getMessage().strip());
         } catch (StackOverflowError e) {
@@ -152,7 +164,7 @@ public final class YamlReader {
                 .setLabel(file)
                 .setSchema(new NoMerging())
                 .setAllowNonScalarKeys(true)
-                .setMaxAliasesForCollections(MOST_ALIASES)
+                .setMaxAliasesForCollections(mostAliases)
                 .setCodePointLimit(MOST_CHARACTERS)
                 .build();
     }
@@ -174,20 +186,29 @@ public final class YamlReader {
             throw new Refused(place(node), "this value contains itself through an alias");
         }
         try {
-            return switch (node) {
-                case ScalarNode scalar -> scalar(scalar);
-                case SequenceNode sequence -> sequence(sequence, depth);
-                case MappingNode mapping -> mapping(mapping, depth);
-                default -> throw new Refused(place(node), "unsupported YAML node");
-            };
+            var value =
+                    switch (node) {
+                        case ScalarNode scalar -> scalar(scalar);
+                        case SequenceNode sequence -> sequence(sequence, depth);
+                        case MappingNode mapping -> mapping(mapping, depth);
+                        default -> throw new Refused(place(node), "unsupported YAML node");
+                    };
+            return isTagged(node)
+                    ? new Mapping(place(node), List.of()).completed(node.getTag().getValue(), value)
+                    : value;
         } finally {
             open.remove(node);
             aliases -= isAlias ? 1 : 0;
         }
     }
 
+    private boolean isTagged(Node node) {
+        return tags.contains(node.getTag().getValue());
+    }
+
     private Scalar scalar(ScalarNode node) {
-        var type = typeOf(node.getTag());
+        boolean isText = isTagged(node) || !tags.isEmpty() && node.getTag().equals(Tag.ENV_TAG);
+        var type = isText ? Optional.of(Yaml.Type.TEXT) : typeOf(node.getTag());
         if (type.isEmpty()) {
             refuseTag(node);
         }
@@ -205,7 +226,7 @@ public final class YamlReader {
     }
 
     private Sequence sequence(SequenceNode node, int depth) {
-        if (!node.getTag().equals(Tag.SEQ)) {
+        if (!node.getTag().equals(Tag.SEQ) && !isTagged(node)) {
             refuseTag(node);
         }
         var items = new ArrayList<Yaml>();
@@ -214,7 +235,7 @@ public final class YamlReader {
     }
 
     private Mapping mapping(MappingNode node, int depth) {
-        if (!node.getTag().equals(Tag.MAP)) {
+        if (!node.getTag().equals(Tag.MAP) && !isTagged(node)) {
             refuseTag(node);
         }
         var entries = new ArrayList<Entry>();

@@ -1,13 +1,10 @@
 package io.faultline.scenario.init;
 
+import io.faultline.scenario.compose.ComposeProject;
+import io.faultline.scenario.compose.ComposeReader;
+import io.faultline.scenario.compose.ComposeService;
 import io.faultline.scenario.service.ServiceKind;
 
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
-import org.snakeyaml.engine.v2.schema.CoreSchema;
-
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,15 +13,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The services in a project's Docker Compose files. `init` takes host names, environment variables
 /// and database init scripts from them for the generated scenario.
 record ComposeFile(List<Service> services) {
-
-    private static final int MAX_EXTENDS = 5;
 
     /// By the last part of the name of an image.
     private static final Map<String, ServiceKind> IMAGES =
@@ -70,8 +64,8 @@ record ComposeFile(List<Service> services) {
     static ComposeFile read(List<Path> files) {
         var services = new ArrayList<Service>();
         for (var file : files) {
-            map(load(file).get("services"))
-                    .forEach((name, _) -> services.add(service(file, "" + name, 0)));
+            var project = ComposeReader.readAlone(file);
+            project.services().forEach(it -> services.add(service(file, project, it)));
         }
         return new ComposeFile(services);
     }
@@ -97,40 +91,19 @@ record ComposeFile(List<Service> services) {
         return name.toLowerCase(Locale.ROOT).replace("-", "").replace("_", "");
     }
 
-    private static Service service(Path file, String name, int depth) {
-        var settings = map(map(load(file).get("services")).get(name));
-        var extended =
-                settings.get("extends") instanceof String other
-                        ? Map.of("service", other)
-                        : map(settings.get("extends"));
-        var base =
-                Optional.ofNullable(extended.get("service"))
-                        .filter(_ -> depth < MAX_EXTENDS)
-                        .map(other ->
-                                service(
-                                        extended.get("file") instanceof String path
-                                                ? file.resolveSibling(path).normalize()
-                                                : file,
-                                        "" + other,
-                                        depth + 1));
-        var environment = new LinkedHashMap<>(base.map(Service::environment).orElse(Map.of()));
-        map(settings.get("environment"))
-                .forEach((key, value) ->
-                        interpolated(value).ifPresent(text -> environment.put("" + key, text)));
-        list(settings.get("environment"))
-                .map(it -> it.split("=", 2))
-                .filter(it -> it.length == 2)
-                .forEach(it -> interpolated(it[1]).ifPresent(text -> environment.put(it[0], text)));
-        var build =
-                settings.get("build") instanceof Map<?, ?> full
-                        ? Objects.toString(full.get("context"), ".")
-                        : settings.get("build");
+    /// Leaves out the variables whose values depend on a variable without a default.
+    private static Service service(Path file, ComposeProject project, ComposeService service) {
+        var unset =
+                project.unsetVariables().stream().map(ComposeProject.UnsetVariable::place).toList();
+        var environment = new LinkedHashMap<>(service.environment());
+        environment.keySet().removeIf(it -> unset.contains(service.place("environment", it)));
+        var image = service.image();
         var scripts =
-                list(settings.get("volumes"))
-                        .map(it -> it.split(":"))
+                service.mounts().stream()
                         .filter(it ->
-                                it.length > 1 && it[1].startsWith("/docker-entrypoint-initdb.d"))
-                        .map(it -> file.resolveSibling(it[0]).normalize())
+                                it.kind() == ComposeService.Mount.Kind.BIND
+                                        && it.target().startsWith("/docker-entrypoint-initdb.d"))
+                        .map(it -> Path.of(it.source().orElseThrow()))
                         .flatMap(it ->
                                 Files.isDirectory(it)
                                         ? DescriptorFiles.in(it, 1).stream()
@@ -138,44 +111,15 @@ record ComposeFile(List<Service> services) {
                         .filter(it -> it.toString().endsWith(".sql") && Files.isRegularFile(it));
         return new Service(
                 file,
-                name,
-                interpolated(settings.get("image"))
-                        .map(it -> it.substring(it.lastIndexOf('/') + 1).split("[:@]")[0])
-                        .or(() -> base.map(Service::image))
-                        .orElse(""),
-                Optional.ofNullable(build)
-                        .map(it -> file.resolveSibling("" + it).normalize())
-                        .or(() -> base.flatMap(Service::context)),
+                service.name(),
+                service.source().get("image").isPresent()
+                        ? image.substring(image.lastIndexOf('/') + 1).split("[:@]", -1)[0]
+                        : "",
+                service.build()
+                        .map(it -> it.context())
+                        .filter(it -> !it.contains("://"))
+                        .map(Path::of),
                 environment,
-                Stream.concat(base.stream().flatMap(it -> it.initScripts.stream()), scripts)
-                        .toList());
-    }
-
-    /// A value with the defaults of its variables; empty if a variable has none.
-    private static Optional<String> interpolated(Object value) {
-        var missing = new ArrayList<String>();
-        return Optional.ofNullable(value)
-                .map(it ->
-                        PropertyPlaceholders.resolve(
-                                it.toString().replace(":-", ":"), _ -> Optional.empty(), missing))
-                .filter(_ -> missing.isEmpty());
-    }
-
-    private static Map<?, ?> load(Path file) {
-        try (var in = Files.newInputStream(file)) {
-            return map(
-                    new Load(LoadSettings.builder().setSchema(new CoreSchema()).build())
-                            .loadFromInputStream(in));
-        } catch (IOException | YamlEngineException _) {
-            return Map.of();
-        }
-    }
-
-    private static Map<?, ?> map(Object value) {
-        return value instanceof Map<?, ?> map ? map : Map.of();
-    }
-
-    private static Stream<String> list(Object value) {
-        return value instanceof List<?> list ? list.stream().map(String::valueOf) : Stream.empty();
+                scripts.toList());
     }
 }

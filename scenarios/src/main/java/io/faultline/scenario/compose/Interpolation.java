@@ -1,0 +1,101 @@
+package io.faultline.scenario.compose;
+
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/// Replaces `$NAME`, `${NAME}` and the forms with `-`, `+` and `?` in one text. `$$` is a dollar
+/// sign.
+///
+/// @param variables the value of a variable, if it is set
+/// @param unset receives each variable that is used without a value or a default
+record Interpolation(Function<String, Optional<String>> variables, Consumer<String> unset) {
+
+    private static final int MAX_NESTING = 100;
+
+    /// @throws IllegalArgumentException if the syntax is wrong or a required variable is missing
+    String apply(String text) {
+        var result = new StringBuilder();
+        int at = 0;
+        for (int dollar = text.indexOf('$'); dollar >= 0; dollar = text.indexOf('$', at)) {
+            result.append(text, at, dollar);
+            at = endOfName(text, dollar + 1);
+            if (at > dollar + 1) {
+                result.append(value(text.substring(dollar + 1, at)));
+            } else if (text.startsWith("{", at)) {
+                at = closingBrace(text, at) + 1;
+                result.append(braced(text.substring(dollar + 2, at - 1)));
+            } else {
+                result.append('$');
+                at += text.startsWith("$", at) ? 1 : 0;
+            }
+        }
+        return result.append(text, at, text.length()).toString();
+    }
+
+    private String value(String name) {
+        var value = variables.apply(name);
+        if (value.isEmpty()) {
+            unset.accept(name);
+        }
+        return value.orElse("");
+    }
+
+    private String braced(String expression) {
+        int end = endOfName(expression, 0);
+        if (end > 0 && end == expression.length()) {
+            return value(expression);
+        }
+        boolean needsText = expression.startsWith(":", end);
+        int operator = end + (needsText ? 1 : 0);
+        if (end == 0
+                || operator == expression.length()
+                || "-+?".indexOf(expression.charAt(operator)) < 0) {
+            throw invalid("${" + expression + "}");
+        }
+        var name = expression.substring(0, end);
+        var value = variables.apply(name).filter(it -> !needsText || !it.isEmpty());
+        var operand = expression.substring(operator + 1);
+        return switch (expression.charAt(operator)) {
+            case '-' -> value.orElseGet(() -> apply(operand));
+            case '+' -> value.map(_ -> apply(operand)).orElse("");
+            default -> value.orElseThrow(() -> required(name, apply(operand)));
+        };
+    }
+
+    private static int endOfName(String text, int start) {
+        int end = start;
+        while (end < text.length() && isNamePart(text.charAt(end), end == start)) {
+            end++;
+        }
+        return end;
+    }
+
+    private static boolean isNamePart(char c, boolean isFirst) {
+        return c == '_' || c < 128 && (Character.isLetter(c) || !isFirst && Character.isDigit(c));
+    }
+
+    private static int closingBrace(String text, int opening) {
+        int depth = 0;
+        for (int at = opening; at < text.length() && depth <= MAX_NESTING; at++) {
+            if (text.charAt(at) == '{') {
+                depth++;
+            } else if (text.charAt(at) == '}' && --depth == 0) {
+                return at;
+            }
+        }
+        throw invalid(text.substring(opening - 1));
+    }
+
+    private static IllegalArgumentException invalid(String reference) {
+        return new IllegalArgumentException(
+                "'%s' is not a valid variable; write ${NAME} or ${NAME:-DEFAULT}, or $$ for a dollar sign"
+                        .formatted(reference));
+    }
+
+    private static IllegalArgumentException required(String name, String reason) {
+        return new IllegalArgumentException(
+                "the required variable %s has no value%s; set it in .env"
+                        .formatted(name, reason.isEmpty() ? "" : " (" + reason + ")"));
+    }
+}

@@ -1,0 +1,195 @@
+package io.faultline.scenario.compose;
+
+import io.faultline.scenario.format.Place;
+import io.faultline.scenario.format.Yaml;
+import io.faultline.scenario.format.Yaml.Entry;
+import io.faultline.scenario.format.Yaml.Mapping;
+import io.faultline.scenario.format.Yaml.Scalar;
+import io.faultline.scenario.format.Yaml.Sequence;
+
+import java.io.File;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/// Rewrites a Compose file in its long syntax, with paths that no longer depend on the file. A list
+/// whose items have an identity, such as the target of a volume, becomes a mapping by that
+/// identity, so that [ComposeMerge] can treat all of them alike.
+///
+/// @param directory the base of relative paths
+record LongSyntax(Path directory, Variables variables, Values values) {
+
+    Mapping project(Mapping file) {
+        var result = Trees.change(file, "services", all -> each(all, this::service));
+        for (var kind : List.of("secrets", "configs")) {
+            result = Trees.change(result, kind, all -> each(all, it -> withPath(it, "file")));
+        }
+        return result;
+    }
+
+    private Yaml each(Yaml all, UnaryOperator<Mapping> change) {
+        return Trees.changeAll(values.mapping(all), it -> change.apply(values.mapping(it.value())));
+    }
+
+    private Mapping service(Mapping service) {
+        return (Mapping)
+                Trees.changeAll(
+                        service,
+                        it ->
+                                Trees.isNull(it.value())
+                                        ? it.value()
+                                        : setting(it.name(), it.value()));
+    }
+
+    private Yaml setting(String key, Yaml value) {
+        return switch (key) {
+            case "build" -> build(expanded(value, "context"));
+            case "extends" -> expanded(value, "service");
+            case "environment", "labels", "annotations", "sysctls", "extra_hosts" -> pairs(value);
+            case "depends_on" ->
+                    named(value, it -> single("condition", Trees.text(it, "service_started")));
+            case "networks", "models" -> named(value, Trees::empty);
+            case "env_file" -> indexed(value, "path", this::envFile);
+            case "volumes" -> indexed(value, "target", this::volume);
+            case "secrets" -> indexed(value, "target", it -> grant(it, "/run/secrets/"));
+            case "configs" -> indexed(value, "target", it -> grant(it, "/"));
+            case "tmpfs", "dns", "dns_search", "label_file" ->
+                    new Sequence(value.place(), Trees.items(value));
+            default -> value;
+        };
+    }
+
+    private static Mapping single(String key, Yaml value) {
+        return Trees.empty(value.place()).completed(key, value);
+    }
+
+    private Mapping expanded(Yaml value, String key) {
+        return value instanceof Scalar ? single(key, value) : values.mapping(value);
+    }
+
+    private Mapping build(Mapping build) {
+        boolean isRemote =
+                values.text(build, "context")
+                        .filter(it -> it.contains("://") || it.startsWith("git@"))
+                        .isPresent();
+        return Trees.change(isRemote ? build : withPath(build, "context"), "args", this::pairs);
+    }
+
+    /// `[A=1, B]` becomes `{A: 1, B: null}`.
+    private Mapping pairs(Yaml value) {
+        if (!(value instanceof Sequence(var place, var items))) {
+            return values.mapping(value);
+        }
+        var pairs = Trees.empty(place);
+        for (var item : items) {
+            var parts = values.text(item).orElse("").split("=", 2);
+            var text =
+                    parts.length == 2
+                            ? Trees.text(item.place(), parts[1])
+                            : new Scalar(item.place(), "", Yaml.Type.NULL);
+            pairs = Trees.put(pairs, new Entry(Trees.text(item.place(), parts[0]), text));
+        }
+        return pairs;
+    }
+
+    private Yaml named(Yaml value, Function<Place, Yaml> settings) {
+        return value instanceof Sequence
+                ? Trees.changeAll(pairs(value), it -> settings.apply(it.key().place()))
+                : values.mapping(value);
+    }
+
+    private Mapping indexed(Yaml value, String identity, Function<Yaml, Mapping> expand) {
+        var all = Trees.empty(value.place());
+        for (var item : Trees.items(value)) {
+            var settings = expand.apply(item);
+            var key = values.text(settings, identity).filter(it -> !it.isEmpty());
+            if (key.isEmpty()) {
+                values.problems().add(item.place(), "this entry needs a " + identity);
+            } else {
+                all = Trees.put(all, new Entry(Trees.text(item.place(), key.get()), settings));
+            }
+        }
+        return all;
+    }
+
+    private Mapping envFile(Yaml item) {
+        return withPath(expanded(item, "path"), "path");
+    }
+
+    private Mapping grant(Yaml item, String targetDirectory) {
+        var grant = expanded(item, "source");
+        var target = values.text(grant, "target").or(() -> values.text(grant, "source")).orElse("");
+        var absolute = target.startsWith("/") ? target : targetDirectory + target;
+        return grant.with("target", null).completed("target", Trees.text(item.place(), absolute));
+    }
+
+    private Mapping volume(Yaml item) {
+        var volume =
+                item instanceof Scalar
+                        ? values.parsed(item, it -> shortVolume(item.place(), it))
+                                .orElse(single("target", item))
+                        : values.mapping(item);
+        var cleaned =
+                Trees.change(
+                        volume,
+                        "target",
+                        it ->
+                                Trees.text(
+                                        it.place(),
+                                        values.parsed(it, LongSyntax::clean).orElse("")));
+        return values.text(volume, "type").equals(Optional.of("bind"))
+                ? withPath(cleaned, "source")
+                : cleaned;
+    }
+
+    private static String clean(String target) {
+        return Path.of(target).normalize().toString().replace(File.separatorChar, '/');
+    }
+
+    private static Mapping shortVolume(Place place, String text) {
+        var parts = new ArrayList<>(List.of(text.split(":", -1)));
+        boolean hasDrive = text.matches("[A-Za-z]:[\\\\/].*:.*");
+        if (hasDrive) {
+            var drive = parts.removeFirst();
+            parts.set(0, drive + ":" + parts.getFirst());
+        }
+        if (parts.size() > 3 || parts.contains("")) {
+            throw new IllegalArgumentException(
+                    "a volume must be TARGET, SOURCE:TARGET or SOURCE:TARGET:OPTIONS; got '%s'"
+                            .formatted(text));
+        }
+        boolean isBind = parts.size() > 1 && (hasDrive || "./~".indexOf(text.charAt(0)) >= 0);
+        var volume =
+                single("type", Trees.text(place, isBind ? "bind" : "volume"))
+                        .completed(
+                                "target", Trees.text(place, parts.get(parts.size() > 1 ? 1 : 0)));
+        if (parts.size() > 1) {
+            volume = volume.completed("source", Trees.text(place, parts.getFirst()));
+        }
+        var options = parts.size() > 2 ? List.of(parts.get(2).split(",")) : List.<String>of();
+        if (options.contains("nocopy")) {
+            volume = volume.completed("volume", single("nocopy", Trees.text(place, "true")));
+        }
+        return volume.completed(
+                "read_only", Trees.text(place, String.valueOf(options.contains("ro"))));
+    }
+
+    private Mapping withPath(Mapping settings, String key) {
+        return Trees.change(
+                settings,
+                key,
+                it -> Trees.text(it.place(), values.parsed(it, this::absolute).orElse("")));
+    }
+
+    private String absolute(String path) {
+        var expanded =
+                path.equals("~") || path.startsWith("~/")
+                        ? variables.get("HOME").orElseGet(() -> System.getProperty("user.home"))
+                                + path.substring(1)
+                        : path;
+        return directory.resolve(expanded).toAbsolutePath().normalize().toString();
+    }
+}

@@ -1,0 +1,168 @@
+package io.faultline.scenario.compose;
+
+import io.faultline.scenario.format.Names;
+import io.faultline.scenario.format.Problems;
+import io.faultline.scenario.format.Yaml;
+import io.faultline.scenario.format.Yaml.Entry;
+import io.faultline.scenario.format.Yaml.Mapping;
+import io.faultline.scenario.format.Yaml.Scalar;
+import io.faultline.scenario.format.Yaml.Sequence;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Classifies the keys of a Compose service: applied, without effect on a simulated run, or
+/// unsupported.
+final class ServiceKeys {
+
+    private static final List<String> APPLIED =
+            words(
+                    "image build command entrypoint environment env_file volumes secrets configs"
+                            + " depends_on links healthcheck restart user working_dir stop_signal"
+                            + " container_name hostname domainname scale deploy profiles extends");
+
+    static final List<String> WITHOUT_EFFECT =
+            words(
+                    "annotations attach cgroup_parent develop expose isolation label_file labels"
+                            + " logging mem_reservation networks oom_score_adj ports pull_policy"
+                            + " pull_refresh_after");
+
+    private static final List<String> DEPLOY =
+            words(
+                    "replicas restart_policy resources mode endpoint_mode labels placement"
+                            + " rollback_config update_config");
+
+    private static final List<String> HEALTHCHECK =
+            words("test interval timeout retries start_period start_interval disable");
+
+    /// @param defaults the values with which the keys change nothing
+    record Rule(List<String> keys, String reason, boolean isRefused, List<String> defaults) {}
+
+    static final List<Rule> RULES =
+            List.of(
+                    noted(
+                            "blkio_config cpu_count cpu_percent cpu_period cpu_quota cpu_rt_period"
+                                + " cpu_rt_runtime cpu_shares cpus cpuset deploy.resources.limits"
+                                + " mem_limit mem_swappiness memswap_limit oom_kill_disable"
+                                + " pids_limit shm_size storage_opt sysctls ulimits",
+                            "a host has Faultline's default limits"),
+                    noted(
+                            "cap_add cap_drop cgroup privileged security_opt userns_mode",
+                            "a host has the default privileges"),
+                    noted("read_only", "the root file system is writable"),
+                    noted("tmpfs", "its files survive a restart"),
+                    noted("stdin_open tty", "a program has no terminal and no input"),
+                    noted("init", "the entry point itself is process 1"),
+                    noted("stop_grace_period", "each fault has its own grace period"),
+                    noted(
+                            "dns dns_opt dns_search external_links extra_hosts",
+                            "only the names of programs and their aliases resolve"),
+                    noted(
+                            "mac_address networks.*.ipv4_address networks.*.ipv6_address",
+                            "Faultline assigns the addresses"),
+                    noted(
+                            "deploy.restart_policy.delay deploy.restart_policy.max_attempts"
+                                    + " deploy.restart_policy.window",
+                            "restarts follow restartAfter, and have no limit"),
+                    refused(
+                            "network_mode",
+                            "each host has its own network stack",
+                            "bridge",
+                            "default"),
+                    refused("ipc pid uts", "hosts share no namespaces", "private", "shareable"),
+                    refused("volumes_from", "hosts share no files"),
+                    refused(
+                            "deploy.resources.reservations.devices device_cgroup_rules devices"
+                                    + " gpus",
+                            "a host has no devices"),
+                    refused("group_add", "a user has only the groups that the image gives it"),
+                    refused("post_start pre_start pre_stop", "hooks are not run"),
+                    refused(
+                            "credential_spec models provider runtime use_api_socket",
+                            "there is no container engine",
+                            "runc"),
+                    refused(
+                            "platform",
+                            "images run as linux/amd64",
+                            "linux",
+                            "linux/amd64",
+                            "linux/x86_64",
+                            "amd64"));
+
+    private ServiceKeys() {}
+
+    private static List<String> words(String text) {
+        return List.of(text.split(" "));
+    }
+
+    private static Rule noted(String keys, String reason) {
+        return new Rule(words(keys), reason, false, List.of());
+    }
+
+    private static Rule refused(String keys, String reason, String... defaults) {
+        return new Rule(words(keys), reason, true, List.of(defaults));
+    }
+
+    /// Reports the keys that Compose does not have.
+    static void checkKnown(Mapping service, Problems problems) {
+        var unsupported = RULES.stream().flatMap(it -> it.keys.stream());
+        var known =
+                Stream.of(APPLIED.stream(), WITHOUT_EFFECT.stream(), unsupported)
+                        .flatMap(it -> it)
+                        .filter(it -> !it.contains("."))
+                        .toList();
+        checkKnown(service.entries(), known, problems);
+        checkKnown(Trees.entries(service, "deploy"), DEPLOY, problems);
+        checkKnown(Trees.entries(service, "healthcheck"), HEALTHCHECK, problems);
+    }
+
+    static void checkKnown(List<Entry> entries, List<String> known, Problems problems) {
+        for (var entry : entries) {
+            if (!known.contains(entry.name()) && !entry.name().startsWith("x-")) {
+                problems.add(
+                        entry.key().place(),
+                        "unknown Compose key '%s'%s"
+                                .formatted(entry.name(), Names.hint(entry.name(), known)));
+            }
+        }
+    }
+
+    static List<UnsupportedKey> unsupported(Mapping service) {
+        var found = new ArrayList<UnsupportedKey>();
+        for (var rule : RULES) {
+            for (var key : rule.keys) {
+                collect(service, "", List.of(key.split("\\.")), rule, found);
+            }
+        }
+        return found;
+    }
+
+    private static void collect(
+            Yaml node, String prefix, List<String> path, Rule rule, List<UnsupportedKey> found) {
+        for (var entry : Trees.entries(node)) {
+            if (!path.getFirst().equals("*") && !path.getFirst().equals(entry.name())) {
+                continue;
+            }
+            var key = prefix + entry.name();
+            if (path.size() > 1) {
+                collect(entry.value(), key + ".", path.subList(1, path.size()), rule, found);
+            } else if (!isDefault(entry.value(), rule)) {
+                found.add(
+                        new UnsupportedKey(key, entry.key().place(), rule.reason, rule.isRefused));
+            }
+        }
+    }
+
+    private static boolean isDefault(Yaml value, Rule rule) {
+        return switch (value) {
+            case Scalar(_, var text, _) ->
+                    Trees.isNull(value)
+                            || text.isEmpty()
+                            || text.equalsIgnoreCase("false")
+                            || rule.defaults.contains(text);
+            case Sequence(_, var items) -> items.isEmpty();
+            case Mapping(_, var entries) -> entries.isEmpty();
+        };
+    }
+}

@@ -1,0 +1,260 @@
+package io.faultline.scenario.compose;
+
+import io.faultline.scenario.compose.ComposeService.Build;
+import io.faultline.scenario.compose.ComposeService.Condition;
+import io.faultline.scenario.compose.ComposeService.Dependency;
+import io.faultline.scenario.compose.ComposeService.Healthcheck;
+import io.faultline.scenario.compose.ComposeService.Port;
+import io.faultline.scenario.compose.ComposeService.Restart;
+import io.faultline.scenario.format.Names;
+import io.faultline.scenario.format.Yaml;
+import io.faultline.scenario.format.Yaml.Entry;
+import io.faultline.scenario.format.Yaml.Mapping;
+import io.faultline.scenario.format.Yaml.Scalar;
+import io.faultline.scenario.format.Yaml.Sequence;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Turns the merged settings of a service into a [ComposeService].
+///
+/// @param project the whole tree, in the [LongSyntax]
+/// @param services the services that run, with their `env_file` merged into `environment`
+/// @param excluded the services that the user left out, on which others may still depend
+record ServiceReader(
+        String projectName,
+        Path directory,
+        Mapping project,
+        Mapping services,
+        Set<String> excluded,
+        Values values) {
+
+    private static final int HIGHEST_PORT = 65_535;
+
+    ComposeService read(Entry entry) {
+        var name = entry.name();
+        var place = entry.key().place();
+        var service = values.mapping(entry.value());
+        ServiceKeys.checkKnown(service, values.problems());
+        var unsupported = new ArrayList<>(ServiceKeys.unsupported(service));
+        var mounts = new MountReader(project, values, unsupported::add).read(service);
+        var restart = restart(service, unsupported);
+        var build =
+                Trees.find(service, "build")
+                        .map(it ->
+                                new Build(values.text(it, "context").orElse(directory.toString())));
+        var image = text(service, "image");
+        if (image.isEmpty() && build.isEmpty() && service.get("provider").isEmpty()) {
+            values.problems().add(place, "service '%s' needs an image or a build".formatted(name));
+        }
+        var environment = new LinkedHashMap<String, String>();
+        for (var variable : Trees.entries(service, "environment")) {
+            values.text(variable.value()).ifPresent(it -> environment.put(variable.name(), it));
+        }
+        return new ComposeService(
+                name,
+                place,
+                image.orElse((projectName + "-" + name).toLowerCase(Locale.ROOT)),
+                build,
+                words(service, "entrypoint"),
+                words(service, "command"),
+                Collections.unmodifiableMap(environment),
+                ports(service),
+                mounts,
+                dependencies(service),
+                Trees.find(service, "healthcheck").map(values::mapping).map(this::healthcheck),
+                restart,
+                text(service, "user"),
+                text(service, "working_dir"),
+                text(service, "stop_signal"),
+                aliases(name, service),
+                values.count(service, "deploy", "replicas")
+                        .or(() -> values.count(service, "scale"))
+                        .orElse(1),
+                List.copyOf(unsupported),
+                service);
+    }
+
+    private Optional<String> text(Yaml service, String key) {
+        return values.text(service, key).filter(it -> !it.isEmpty());
+    }
+
+    private Optional<List<String>> words(Mapping service, String key) {
+        return Trees.find(service, key)
+                .flatMap(it ->
+                        it instanceof Sequence
+                                ? Optional.of(values.texts(it))
+                                : values.parsed(it, CommandWords::split));
+    }
+
+    private List<Port> ports(Mapping service) {
+        return Stream.of("ports", "expose")
+                .flatMap(key -> Trees.find(service, key).stream())
+                .flatMap(it -> Trees.items(it).stream())
+                .flatMap(it ->
+                        it instanceof Mapping full
+                                ? longPort(full).stream()
+                                : values
+                                        .parsed(it, ServiceReader::shortPorts)
+                                        .orElse(List.of())
+                                        .stream())
+                .distinct()
+                .toList();
+    }
+
+    private Optional<Port> longPort(Mapping port) {
+        return values.count(port, "target")
+                .map(it ->
+                        new Port(
+                                it, text(port, "published"), text(port, "protocol").orElse("tcp")));
+    }
+
+    /// `[[ADDRESS:]PUBLISHED:]TARGET[/PROTOCOL]`, where a port may be a range.
+    private static List<Port> shortPorts(String text) {
+        var halves = text.split("/", 2);
+        var protocol = halves.length == 2 ? halves[1].toLowerCase(Locale.ROOT) : "tcp";
+        var parts = List.of(halves[0].split(":", -1)).reversed();
+        var targets = range(parts.getFirst());
+        var published = parts.stream().skip(1).findFirst().filter(it -> !it.isEmpty());
+        var paired = published.map(ServiceReader::range).filter(it -> it.size() == targets.size());
+        return IntStream.range(0, targets.size())
+                .mapToObj(i ->
+                        new Port(
+                                targets.get(i),
+                                paired.map(it -> it.get(i).toString()).or(() -> published),
+                                protocol))
+                .toList();
+    }
+
+    private static List<Integer> range(String text) {
+        var ends = text.split("-", 2);
+        int first = Values.count(ends[0]);
+        int last = Values.count(ends[ends.length - 1]);
+        if (first > last || last > HIGHEST_PORT) {
+            throw new IllegalArgumentException(
+                    "'%s' is not a port or a range of ports".formatted(text));
+        }
+        return IntStream.rangeClosed(first, last).boxed().toList();
+    }
+
+    private List<Dependency> dependencies(Mapping service) {
+        var all = new LinkedHashMap<String, Dependency>();
+        for (var entry : Trees.entries(service, "depends_on")) {
+            var condition =
+                    Trees.find(entry.value(), "condition")
+                            .flatMap(it -> values.parsed(it, ServiceReader::condition))
+                            .orElse(Condition.SERVICE_STARTED);
+            if (values.flag(entry.value(), "required").orElse(true) || runs(entry.name())) {
+                all.put(entry.name(), new Dependency(entry.name(), condition, entry.key().place()));
+            }
+        }
+        for (var link : values.texts(service, "links")) {
+            var place = service.get("links").orElseThrow().place();
+            all.computeIfAbsent(
+                    link.split(":", 2)[0],
+                    it -> new Dependency(it, Condition.SERVICE_STARTED, place));
+        }
+        all.values().stream()
+                .filter(it -> !runs(it.service()) && !excluded.contains(it.service()))
+                .forEach(this::reportMissing);
+        return all.values().stream().filter(it -> runs(it.service())).toList();
+    }
+
+    private boolean runs(String name) {
+        return services.get(name).isPresent();
+    }
+
+    private void reportMissing(Dependency dependency) {
+        var name = dependency.service();
+        var profiles = values.texts(project, "services", name, "profiles");
+        var known = services.entries().stream().map(Entry::name).toList();
+        values.problems()
+                .add(
+                        dependency.place(),
+                        profiles.isEmpty()
+                                ? "unknown service '%s'%s".formatted(name, Names.known(name, known))
+                                : "service '%s' runs only with a profile; add '%s' to compose.profiles"
+                                        .formatted(name, profiles.getFirst()));
+    }
+
+    private static Condition condition(String text) {
+        var known = Stream.of(Condition.values()).map(Condition::key).toList();
+        if (!known.contains(text)) {
+            throw new IllegalArgumentException(
+                    "unknown condition '%s'%s".formatted(text, Names.known(text, known)));
+        }
+        return Condition.values()[known.indexOf(text)];
+    }
+
+    private Healthcheck healthcheck(Mapping check) {
+        var test = new ArrayList<>(values.texts(check, "test"));
+        if (Trees.find(check, "test").orElse(null) instanceof Scalar) {
+            test.addFirst("CMD-SHELL");
+        } else if (!test.isEmpty()
+                && !Set.of("CMD", "CMD-SHELL", "NONE").contains(test.getFirst())) {
+            values.problems()
+                    .add(
+                            check.get("test").orElseThrow().place(),
+                            "a test that is a list must begin with CMD, CMD-SHELL or NONE; got '%s'"
+                                    .formatted(test.getFirst()));
+        }
+        return new Healthcheck(
+                values.flag(check, "disable").orElse(false) ? List.of("NONE") : List.copyOf(test),
+                values.duration(check, "interval"),
+                values.duration(check, "timeout"),
+                values.count(check, "retries"),
+                values.duration(check, "start_period"),
+                values.duration(check, "start_interval"));
+    }
+
+    private Restart restart(Mapping service, List<UnsupportedKey> unsupported) {
+        var policy =
+                Trees.find(service, "deploy", "restart_policy", "condition")
+                        .or(() -> Trees.find(service, "restart"));
+        if (policy.orElse(null) instanceof Scalar(var place, var text, _) && text.contains(":")) {
+            unsupported.add(new UnsupportedKey("restart", place, "restarts have no limit", false));
+        }
+        return policy.flatMap(it -> values.parsed(it, ServiceReader::restart))
+                .orElse(Restart.NEVER);
+    }
+
+    private static Restart restart(String text) {
+        return switch (text.split(":", 2)[0]) {
+            case "no", "none", "false", "" -> Restart.NEVER;
+            case "on-failure" -> Restart.ON_FAILURE;
+            case "always", "unless-stopped", "any" -> Restart.ALWAYS;
+            default ->
+                    throw new IllegalArgumentException(
+                            "restart must be no, always, on-failure or unless-stopped; got '%s'"
+                                    .formatted(text));
+        };
+    }
+
+    private List<String> aliases(String name, Mapping service) {
+        var aliases = new LinkedHashSet<String>();
+        text(service, "container_name").ifPresent(aliases::add);
+        text(service, "hostname")
+                .ifPresent(host -> {
+                    aliases.add(host);
+                    text(service, "domainname").ifPresent(it -> aliases.add(host + "." + it));
+                });
+        for (var network : Trees.entries(service, "networks")) {
+            aliases.addAll(values.texts(network.value(), "aliases"));
+        }
+        services.entries().stream()
+                .flatMap(it -> values.texts(it.value(), "links").stream())
+                .filter(it -> it.startsWith(name + ":"))
+                .forEach(it -> aliases.add(it.substring(name.length() + 1)));
+        aliases.remove(name);
+        return List.copyOf(aliases);
+    }
+}
