@@ -1,0 +1,40 @@
+package io.faultline.toolchain.image;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/// A container image that is unpacked in the user's cache.
+///
+/// @param id the SHA-256 digest of the configuration, as `sha256:…`
+/// @param digest the registry's digest of the manifest or index, if the image was resolved by one
+/// @param contents the directory with the content files, which must not be changed
+/// @param entries the root file system after all layers, sorted by path, so parents come first
+public record Image(
+        String id,
+        Optional<String> digest,
+        ImageConfig config,
+        Path contents,
+        List<ImageEntry> entries) {
+
+    public Image {
+        entries = List.copyOf(entries);
+    }
+
+    /// Opens an image that an [ImageStore] has resolved, possibly in another process. It reads only
+    /// the image's index. The result has no [#digest], because one image can have several.
+    ///
+    /// @throws ImageException if the image is not in the cache
+    public static Image cached(String id) {
+        return ImageCache.ofUser().open(new Digest(id));
+    }
+
+    Image withDigest(Digest pulled) {
+        return new Image(id, Optional.of(pulled.text()), config, contents, entries);
+    }
+
+    @Override
+    public String toString() {
+        return id;
+    }
+}

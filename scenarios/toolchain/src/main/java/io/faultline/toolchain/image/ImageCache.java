@@ -1,0 +1,163 @@
+package io.faultline.toolchain.image;
+
+import io.faultline.toolchain.CacheEntry;
+import io.faultline.toolchain.FileHashes;
+import io.faultline.toolchain.UserCache;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
+
+/// The unpacked images. An image is built in a temporary directory under a lock of its own, and
+/// then renamed, so readers need no lock and never see a part of one.
+record ImageCache(Path directory) {
+
+    /// The number changes with the format of the index and the rules for applying layers.
+    private static final String NAME = "images-1";
+
+    private static final String INDEX = "index";
+    private static final String CONTENTS = "contents";
+    private static final boolean IS_POSIX =
+            FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
+
+    /// A JVM may hold a given file lock only once.
+    private static final Map<Path, ReentrantLock> LOCKS = new ConcurrentHashMap<>();
+
+    static ImageCache ofUser() {
+        return new ImageCache(UserCache.folder().resolve(NAME));
+    }
+
+    /// Does not check the content files.
+    Image open(Digest id) {
+        return ImageIndex.read(entry(id).resolve(INDEX))
+                .map(index -> image(id, index))
+                .orElseThrow(() ->
+                        ImageException.of(
+                                "the image %s is no longer in %s; repeat the command to fetch it"
+                                        + " again",
+                                id, directory));
+    }
+
+    /// Empty unless the image's index is intact, and its content files have their sizes.
+    Optional<Image> find(Digest id) {
+        return ImageIndex.read(entry(id).resolve(INDEX))
+                .filter(index -> index.matches(entry(id).resolve(CONTENTS)))
+                .map(index -> image(id, index));
+    }
+
+    /// Finds the image that was remembered under a key.
+    Optional<Image> findByKey(String key) {
+        try {
+            return Optional.of(Files.readString(keyFile(key)))
+                    .filter(Digest::isValid)
+                    .map(Digest::new)
+                    .flatMap(this::find);
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// @param key identifies immutable content, such as a manifest
+    Image remember(String key, Image image) throws IOException {
+        Files.createDirectories(keyFile(key).getParent());
+        AtomicFile.write(keyFile(key), image.id());
+        return image;
+    }
+
+    /// Unpacks an image, unless it is already here. Other threads and processes wait for it.
+    ///
+    /// @param verifies reads the layers in any case, so that a damaged source fails whatever the
+    ///   cache holds
+    Image add(PackedImage image, ImageLimits limits, boolean verifies, Runnable beforeWaiting)
+            throws IOException {
+        create();
+        var id = image.id();
+        var lockFile = directory.toRealPath().resolve(id.hex() + ".lock");
+        var threadLock = LOCKS.computeIfAbsent(lockFile, _ -> new ReentrantLock());
+        if (!threadLock.tryLock()) {
+            beforeWaiting.run();
+            threadLock.lock();
+        }
+        try (var lock =
+                FileChannel.open(lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            if (lock.tryLock() == null) {
+                beforeWaiting.run();
+                lock.lock();
+            }
+            var present = find(id);
+            if (present.isEmpty() || verifies) {
+                unpack(image, limits, present.isEmpty());
+            }
+            return present.orElseGet(() -> open(id));
+        } finally {
+            threadLock.unlock();
+        }
+    }
+
+    private void unpack(PackedImage image, ImageLimits limits, boolean keeps) throws IOException {
+        var partial = directory.resolve(image.id().hex() + ".partial");
+        CacheEntry.delete(partial);
+        try {
+            LayerUnpacker.unpack(image, Files.createDirectories(partial.resolve(CONTENTS)), limits)
+                    .write(partial.resolve(INDEX));
+            if (keeps) {
+                Files.deleteIfExists(entry(image.id()).resolve(INDEX));
+                CacheEntry.delete(entry(image.id()));
+                Files.move(partial, entry(image.id()), StandardCopyOption.ATOMIC_MOVE);
+            }
+        } finally {
+            CacheEntry.delete(partial);
+        }
+    }
+
+    /// A temporary file. On Linux it has no name, so even a killed process leaves nothing behind.
+    FileChannel temporaryFile() throws IOException {
+        create();
+        return FileChannel.open(
+                directory.resolve(UUID.randomUUID() + ".tmp"),
+                StandardOpenOption.CREATE_NEW,
+                StandardOpenOption.READ,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.DELETE_ON_CLOSE);
+    }
+
+    /// Private images must not become readable to other users.
+    private void create() throws IOException {
+        if (!Files.isDirectory(directory)) {
+            setPermissions(Files.createDirectories(directory), "rwx------");
+        }
+    }
+
+    static void setPermissions(Path file, String permissions) throws IOException {
+        if (IS_POSIX) {
+            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(permissions));
+        }
+    }
+
+    private Image image(Digest id, ImageIndex index) {
+        return new Image(
+                id.text(),
+                Optional.empty(),
+                ImageConfig.of(index.configuration()),
+                entry(id).resolve(CONTENTS),
+                index.entries());
+    }
+
+    private Path entry(Digest id) {
+        return directory.resolve(id.hex());
+    }
+
+    private Path keyFile(String key) {
+        return directory.resolve("keys").resolve(FileHashes.sha256(key));
+    }
+}

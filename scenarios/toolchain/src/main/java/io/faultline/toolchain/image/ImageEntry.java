@@ -1,0 +1,22 @@
+package io.faultline.toolchain.image;
+
+/// A directory, file or symbolic link in the root file system of an [Image].
+///
+/// @param path absolute and normalised; never `/` itself
+/// @param mode the permissions, with the setuid, setgid and sticky bits
+/// @param modified in seconds since the epoch
+/// @param target for a symbolic link, its target; for a file, the name of its content file in
+///   [Image#contents], which hard links share; for a directory, empty
+public record ImageEntry(
+        String path, Type type, int mode, int uid, int gid, long modified, String target) {
+
+    public enum Type {
+        DIRECTORY,
+        FILE,
+        SYMLINK
+    }
+
+    ImageEntry at(String otherPath) {
+        return new ImageEntry(otherPath, type, mode, uid, gid, modified, target);
+    }
+}

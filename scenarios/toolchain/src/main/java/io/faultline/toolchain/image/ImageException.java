@@ -1,0 +1,54 @@
+package io.faultline.toolchain.image;
+
+import java.io.EOFException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/// An image cannot be fetched or unpacked. The message is one line with the cause and the remedy,
+/// and never contains a credential.
+public final class ImageException extends IllegalArgumentException {
+
+    private static final int MAX_VALUE_LENGTH = 300;
+
+    private ImageException(String message) {
+        super(message);
+    }
+
+    /// @param values may come from an archive or a server, so they are shortened and lose their
+    ///   control characters
+    static ImageException of(String format, Object... values) {
+        return new ImageException(
+                format.formatted(Stream.of(values).map(ImageException::printable).toArray()));
+    }
+
+    /// The image violates its format, or differs from its digests.
+    static ImageException damaged(String format, Object... values) {
+        return of(format + "; build, save or copy the image again", values);
+    }
+
+    /// The same failure with the name of its image.
+    ImageException about(String reference) {
+        return new ImageException(
+                "cannot use the image '%s': %s".formatted(printable(reference), getMessage()));
+    }
+
+    static String reason(Exception failure) {
+        return switch (failure) {
+            case AccessDeniedException denied -> "permission denied for " + denied.getFile();
+            case NoSuchFileException missing -> missing.getFile() + " does not exist";
+            case EOFException _ -> "unexpected end of data";
+            default ->
+                    Objects.requireNonNullElse(
+                            failure.getMessage(), failure.getClass().getSimpleName());
+        };
+    }
+
+    private static String printable(Object value) {
+        var text = String.valueOf(value);
+        var shown =
+                text.length() > MAX_VALUE_LENGTH ? text.substring(0, MAX_VALUE_LENGTH) + "…" : text;
+        return shown.replaceAll("\\p{Cc}", "?");
+    }
+}

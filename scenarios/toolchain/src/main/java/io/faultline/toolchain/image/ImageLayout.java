@@ -1,0 +1,133 @@
+package io.faultline.toolchain.image;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.security.DigestInputStream;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/// The files of a saved image, in a directory or an archive: Docker's `manifest.json`, or an OCI
+/// image layout. Recent versions of `docker save` write both.
+abstract class ImageLayout implements Manifest.Source {
+
+    private static final String DOCKER_MANIFEST = "manifest.json";
+    private static final String OCI_INDEX = "index.json";
+    private static final Pattern DIGEST_IN_NAME =
+            Pattern.compile("(?:.*[/:])?([0-9a-f]{64})(?:\\.json)?");
+
+    /// @param name normalised and relative
+    abstract boolean has(String name);
+
+    /// @param name of a file that the layout [#has]
+    abstract InputStream read(String name) throws IOException;
+
+    /// Prefers `manifest.json`, because the index of `docker save` can list absent platforms.
+    PackedImage image(ImageLimits limits) throws IOException {
+        if (has(DOCKER_MANIFEST)) {
+            return dockerImage();
+        }
+        if (!has(OCI_INDEX)) {
+            throw ImageException.of(
+                    "it has neither manifest.json nor index.json, so it is incomplete or not an"
+                            + " image; create it with 'docker save', not 'docker export'");
+        }
+        var index = document(OCI_INDEX);
+        var candidates = Manifest.candidates(JsonValue.parse(index, OCI_INDEX));
+        var tagged = candidates.stream().filter(it -> !it.tag().isEmpty()).toList();
+        if (tagged.stream().map(Descriptor::tag).distinct().count() > 1
+                && tagged.stream().map(Descriptor::digest).distinct().count() > 1) {
+            throw several(tagged.stream().map(Descriptor::tag).toList());
+        }
+        var untagged =
+                candidates.stream()
+                        .filter(it -> it.platform().architecture().isEmpty())
+                        .map(it -> it.digest().text())
+                        .distinct()
+                        .toList();
+        if (tagged.isEmpty() && untagged.size() > 1) {
+            throw several(untagged);
+        }
+        var chosen = (tagged.isEmpty() ? candidates : tagged).getFirst();
+        return Manifest.select(chosen.verified(manifest(chosen)), this).open(this, limits);
+    }
+
+    private PackedImage dockerImage() throws IOException {
+        var images = new LinkedHashMap<String, JsonValue>();
+        JsonValue.parse(document(DOCKER_MANIFEST), DOCKER_MANIFEST)
+                .items()
+                .forEach(it -> images.putIfAbsent(it.get("Config").text(), it));
+        if (images.isEmpty()) {
+            throw ImageException.damaged("manifest.json lists no image");
+        }
+        if (images.size() > 1) {
+            throw several(
+                    images.values().stream()
+                            .map(it ->
+                                    it.get("RepoTags").texts().stream()
+                                            .findFirst()
+                                            .orElse("untagged"))
+                            .toList());
+        }
+        var name = images.firstEntry().getKey();
+        var configuration = document(name);
+        var named = DIGEST_IN_NAME.matcher(name);
+        if (named.matches() && !Digest.of(configuration).hex().equals(named.group(1))) {
+            throw ImageException.damaged("the configuration %s does not match its digest", name);
+        }
+        var layers = new ArrayList<PackedImage.Layer>();
+        for (var layer : images.get(name).get("Layers").texts()) {
+            var file = existing(layer);
+            layers.add(() -> read(file));
+        }
+        return new PackedImage(configuration, layers);
+    }
+
+    private static ImageException several(List<String> names) {
+        return ImageException.of(
+                "it holds several images (%s); save only one, with 'docker save NAME' or 'skopeo"
+                        + " copy'",
+                String.join(", ", names));
+    }
+
+    @Override
+    public byte[] manifest(Descriptor descriptor) throws IOException {
+        return document(path(descriptor));
+    }
+
+    @Override
+    public InputStream blob(Descriptor descriptor, String name) throws IOException {
+        var file = existing(path(descriptor));
+        var hasher = descriptor.digest().hasher();
+        try (var in = new DigestInputStream(read(file), hasher)) {
+            var buffer = new byte[1 << 16];
+            long size = 0;
+            for (int count = 0; count >= 0 && size <= descriptor.size(); count = in.read(buffer)) {
+                size += count;
+            }
+            if (size != descriptor.size() || !descriptor.digest().matches(hasher)) {
+                throw descriptor.mismatch();
+            }
+        }
+        return read(file);
+    }
+
+    private static String path(Descriptor descriptor) {
+        return "blobs/" + descriptor.digest().algorithm() + "/" + descriptor.digest().hex();
+    }
+
+    private byte[] document(String name) throws IOException {
+        try (var in = read(existing(name))) {
+            return ImageLimits.readDocument(in, name);
+        }
+    }
+
+    private String existing(String name) {
+        var normalised = String.join("/", TarReader.parts(name, "the manifest"));
+        if (!has(normalised)) {
+            throw ImageException.damaged("its file '%s' is missing", name);
+        }
+        return normalised;
+    }
+}

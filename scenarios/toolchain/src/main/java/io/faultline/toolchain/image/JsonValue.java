@@ -1,0 +1,128 @@
+package io.faultline.toolchain.image;
+
+import io.faultline.report.json.Json;
+
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// A value in a JSON document. An absent value and `null` read as empty, and a value of the wrong
+/// type is an [ImageException]. Messages quote nothing from the document, which may hold a
+/// password.
+final class JsonValue {
+
+    private final Object value;
+    private final String document;
+    private final String name;
+
+    private JsonValue(Object value, String document, String name) {
+        this.value = value;
+        this.document = document;
+        this.name = name;
+    }
+
+    /// @param document what messages call the document
+    static JsonValue parse(byte[] text, String document) {
+        try (var parser = Json.parser(text)) {
+            if (parser.nextToken() != null) {
+                var value = read(parser);
+                if (parser.nextToken() == null) {
+                    return new JsonValue(value, document, "the content");
+                }
+            }
+        } catch (JacksonException _) {
+            // Its message quotes the document.
+        }
+        throw ImageException.damaged("%s is not valid JSON", document);
+    }
+
+    private static Object read(JsonParser parser) {
+        return switch (parser.currentToken()) {
+            case START_OBJECT -> {
+                var members = new LinkedHashMap<String, Object>();
+                while (parser.nextToken() != JsonToken.END_OBJECT) {
+                    var key = parser.currentName();
+                    parser.nextToken();
+                    members.put(key, read(parser));
+                }
+                yield members;
+            }
+            case START_ARRAY -> {
+                var items = new ArrayList<>();
+                while (parser.nextToken() != JsonToken.END_ARRAY) {
+                    items.add(read(parser));
+                }
+                yield items;
+            }
+            case VALUE_STRING -> parser.getString();
+            case VALUE_NUMBER_INT -> parser.getNumberValue();
+            case VALUE_NULL -> null;
+            default -> parser.currentToken();
+        };
+    }
+
+    boolean isPresent() {
+        return value != null;
+    }
+
+    JsonValue get(String member) {
+        return new JsonValue(members().get(member), document, "'" + member + "'");
+    }
+
+    List<String> names() {
+        return members().keySet().stream().map(String::valueOf).toList();
+    }
+
+    List<JsonValue> items() {
+        return switch (value) {
+            case null -> List.of();
+            case List<?> items ->
+                    items.stream()
+                            .map(it -> new JsonValue(it, document, "an item of " + name))
+                            .toList();
+            default -> throw expected("a list");
+        };
+    }
+
+    String text() {
+        return switch (value) {
+            case null -> "";
+            case String text -> text;
+            default -> throw expected("a string");
+        };
+    }
+
+    /// Docker accepts a single string for a list of strings.
+    List<String> texts() {
+        return value instanceof String text
+                ? List.of(text)
+                : items().stream().map(JsonValue::text).toList();
+    }
+
+    Optional<Long> number() {
+        return switch (value) {
+            case null -> Optional.empty();
+            case Integer number -> Optional.of(number.longValue());
+            case Long number -> Optional.of(number);
+            default -> throw expected("a 64-bit integer");
+        };
+    }
+
+    private Map<?, ?> members() {
+        return switch (value) {
+            case null -> Map.of();
+            case Map<?, ?> members -> members;
+            default -> throw expected("an object");
+        };
+    }
+
+    private ImageException expected(String type) {
+        return ImageException.damaged("%s of %s is not %s", name, document, type);
+    }
+}

@@ -1,0 +1,106 @@
+package io.faultline.toolchain.image;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/// The manifest of an image for one platform, in the OCI format or Docker's schema 2.
+record Manifest(Descriptor configuration, List<Descriptor> layers) {
+
+    /// A registry or an OCI layout.
+    interface Source {
+        /// Reads a manifest or an index, which the caller verifies.
+        byte[] manifest(Descriptor descriptor) throws IOException;
+
+        /// Opens a blob after verifying its size and digest.
+        InputStream blob(Descriptor descriptor, String name) throws IOException;
+    }
+
+    private static final List<String> MEDIA_TYPES =
+            List.of(
+                    "application/vnd.oci.image.index.v1+json",
+                    "application/vnd.oci.image.manifest.v1+json",
+                    "application/vnd.docker.distribution.manifest.list.v2+json",
+                    "application/vnd.docker.distribution.manifest.v2+json");
+
+    /// The value of an `Accept` header.
+    static String mediaTypes() {
+        return String.join(", ", MEDIA_TYPES);
+    }
+
+    /// Follows indexes to the first manifest for the supported platform.
+    ///
+    /// @param document a manifest or an index
+    static Manifest select(byte[] document, Source source) throws IOException {
+        var json = JsonValue.parse(document, "the manifest");
+        for (int depth = 0; json.get("manifests").isPresent(); depth++) {
+            if (depth == ImageLimits.MANIFESTS) {
+                throw ImageLimits.exceeded("the nesting of indexes", "" + ImageLimits.MANIFESTS);
+            }
+            var chosen = candidates(json).getFirst();
+            json = JsonValue.parse(chosen.verified(source.manifest(chosen)), "the manifest");
+        }
+        if (!json.get("schemaVersion").number().equals(Optional.of(2L))
+                || !json.get("config").isPresent()) {
+            throw ImageException.of(
+                    "its manifest is neither an OCI manifest nor one of Docker's schema 2; build"
+                            + " and push the image with a current tool");
+        }
+        return new Manifest(
+                Descriptor.of(json.get("config")),
+                json.get("layers").items().stream().map(Descriptor::of).toList());
+    }
+
+    /// The entries of an index for the supported platform, best first; at least one.
+    static List<Descriptor> candidates(JsonValue index) {
+        var all =
+                index.get("manifests").items().stream()
+                        .filter(it ->
+                                !it.get("artifactType").isPresent()
+                                        || it.get("artifactType")
+                                                .text()
+                                                .endsWith("image.config.v1+json")
+                                        || it.get("artifactType")
+                                                .text()
+                                                .endsWith("container.image.v1+json"))
+                        .filter(it ->
+                                !it.get("mediaType").isPresent()
+                                        || MEDIA_TYPES.contains(it.get("mediaType").text()))
+                        .map(Descriptor::of)
+                        .toList();
+        var supported =
+                all.stream()
+                        .filter(it -> it.platform().isSupported())
+                        .sorted(
+                                Comparator.comparing((Descriptor it) ->
+                                                it.platform().architecture().isEmpty())
+                                        .thenComparing(it -> !it.platform().isBaseline()))
+                        .toList();
+        if (supported.isEmpty()) {
+            throw Platform.unsupported(all.stream().map(Descriptor::platform).toList());
+        }
+        return supported;
+    }
+
+    /// Reads the configuration, unless the declared sizes already exceed a limit.
+    PackedImage open(Source source, ImageLimits limits) throws IOException {
+        if (configuration.size() > ImageLimits.DOCUMENT_BYTES) {
+            throw ImageLimits.exceeded(
+                    "the configuration", ImageLimits.size(ImageLimits.DOCUMENT_BYTES));
+        }
+        var packed = new ArrayList<PackedImage.Layer>();
+        long total = 0;
+        for (var layer : layers) {
+            total += layer.size();
+            limits.checkBytes(total, "the size of the layers");
+            var name = "layer %s of %s".formatted(packed.size() + 1, layers.size());
+            packed.add(() -> source.blob(layer, name));
+        }
+        try (var in = source.blob(configuration, "the configuration")) {
+            return new PackedImage(in.readAllBytes(), packed);
+        }
+    }
+}

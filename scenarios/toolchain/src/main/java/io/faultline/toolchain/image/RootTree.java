@@ -1,0 +1,211 @@
+package io.faultline.toolchain.image;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/// The root file system of an image in memory, while its layers are applied. No path here is ever a
+/// real one, so links cannot lead out of the image.
+final class RootTree {
+
+    private static final String WHITEOUT = ".wh.";
+    private static final String OPAQUE = ".wh..wh..opq";
+    private static final int MAX_LINKS = 40;
+    private static final ImageEntry IMPLICIT_DIRECTORY =
+            new ImageEntry("", ImageEntry.Type.DIRECTORY, Integer.parseInt("755", 8), 0, 0, 0, "");
+
+    private final ImageLimits limits;
+    private final Node root = new Node(null, IMPLICIT_DIRECTORY);
+    private int layer;
+    private int entryCount;
+    private long characters;
+
+    private static final class Node {
+        private final Node parent;
+        private final Map<String, Node> children = new HashMap<>();
+        private ImageEntry entry;
+
+        /// A device or a FIFO, which hides what a lower layer has at its path.
+        private boolean isOmitted;
+
+        /// The last layer that wrote this node or a descendant.
+        private int layer;
+
+        Node(Node parent, ImageEntry entry) {
+            this.parent = parent;
+            this.entry = entry;
+        }
+
+        boolean is(ImageEntry.Type type) {
+            return entry.type() == type;
+        }
+    }
+
+    RootTree(ImageLimits limits) {
+        this.limits = limits;
+    }
+
+    void startLayer() {
+        layer++;
+    }
+
+    /// Applies the entry if it is a whiteout, which affects only lower layers.
+    boolean applyWhiteout(List<String> path) {
+        if (path.isEmpty() || !path.getLast().startsWith(WHITEOUT)) {
+            return false;
+        }
+        count(0);
+        var name = path.getLast();
+        parent(path, name.equals(OPAQUE))
+                .ifPresent(directory -> {
+                    var hidden =
+                            name.equals(OPAQUE)
+                                    ? List.copyOf(directory.children.keySet())
+                                    : List.of(name.substring(WHITEOUT.length()));
+                    hidden.forEach(it ->
+                            directory.children.computeIfPresent(
+                                    it, (_, node) -> removeLower(node) ? null : node));
+                });
+        return true;
+    }
+
+    /// Removes the descendants that come from lower layers, and tells whether the node does itself.
+    private boolean removeLower(Node node) {
+        if (node.layer < layer) {
+            return true;
+        }
+        for (var children = node.children.values().iterator(); children.hasNext(); ) {
+            if (removeLower(children.next())) {
+                children.remove();
+            }
+        }
+        return false;
+    }
+
+    /// Replaces what is at the path, except that a directory keeps the children of a directory.
+    void add(List<String> path, ImageEntry entry, boolean isOmitted) {
+        if (path.isEmpty()) {
+            if (entry.type() != ImageEntry.Type.DIRECTORY) {
+                throw ImageException.damaged(
+                        "layer %s replaces the root directory with a file", layer);
+            }
+            count(0);
+            return;
+        }
+        put(parent(path, true).orElseThrow(), path.getLast(), entry).isOmitted = isOmitted;
+    }
+
+    void addHardLink(List<String> path, List<String> target) {
+        var linked =
+                Optional.of(target)
+                        .filter(it -> !it.isEmpty())
+                        .flatMap(it -> parent(it, false))
+                        .map(it -> it.children.get(target.getLast()))
+                        .filter(it -> !it.is(ImageEntry.Type.DIRECTORY))
+                        .orElseThrow(() ->
+                                ImageException.damaged(
+                                        "layer %s links '%s' to '%s', which is not a file of the"
+                                                + " image",
+                                        layer, text(path), text(target)));
+        add(path, linked.entry, linked.isOmitted);
+    }
+
+    private Node put(Node directory, String name, ImageEntry entry) {
+        var placed = entry.at(directory.entry.path() + "/" + name);
+        if (Math.max(placed.path().length(), placed.target().length()) > ImageLimits.PATH_LENGTH) {
+            throw ImageLimits.exceeded(
+                    "a path in layer " + layer, ImageLimits.PATH_LENGTH + " characters");
+        }
+        count(placed.path().length() + placed.target().length());
+        var node = directory.children.get(name);
+        if (node != null
+                && node.is(ImageEntry.Type.DIRECTORY)
+                && entry.type() == ImageEntry.Type.DIRECTORY) {
+            node.entry = placed;
+        } else {
+            node = new Node(directory, placed);
+            directory.children.put(name, node);
+        }
+        for (var written = node;
+                written != null && written.layer < layer;
+                written = written.parent) {
+            written.layer = layer;
+        }
+        return node;
+    }
+
+    /// Finds the directory of a path as a process would whose root is the image's.
+    private Optional<Node> parent(List<String> path, boolean creates) {
+        var remaining = new ArrayDeque<>(path.subList(0, path.size() - 1));
+        var directory = root;
+        int links = 0;
+        while (!remaining.isEmpty()) {
+            var name = remaining.removeFirst();
+            var child =
+                    switch (name) {
+                        case "", "." -> directory;
+                        case ".." -> Objects.requireNonNullElse(directory.parent, root);
+                        default -> directory.children.get(name);
+                    };
+            if (child != null && child.is(ImageEntry.Type.DIRECTORY)) {
+                directory = child;
+            } else if (child != null && child.is(ImageEntry.Type.SYMLINK)) {
+                if (++links > MAX_LINKS) {
+                    throw ImageException.damaged(
+                            "layer %s has '%s' behind a loop of symbolic links", layer, text(path));
+                }
+                List.of(child.entry.target().split("/")).reversed().forEach(remaining::addFirst);
+                directory = child.entry.target().startsWith("/") ? root : directory;
+            } else if (!creates) {
+                return Optional.empty();
+            } else if (child == null || child.layer < layer) {
+                directory = put(directory, name, IMPLICIT_DIRECTORY);
+            } else {
+                throw ImageException.damaged(
+                        "layer %s has '%s' below the file '%s'",
+                        layer, text(path), child.entry.path());
+            }
+        }
+        return Optional.of(directory);
+    }
+
+    private void count(int nameLength) {
+        characters += nameLength;
+        if (++entryCount > limits.entries()) {
+            throw ImageLimits.exceeded("the number of files", "" + limits.entries());
+        }
+        if (characters > ImageLimits.NAME_CHARACTERS) {
+            throw ImageLimits.exceeded(
+                    "the length of all paths", ImageLimits.size(ImageLimits.NAME_CHARACTERS));
+        }
+    }
+
+    private static String text(List<String> path) {
+        return "/" + String.join("/", path);
+    }
+
+    /// All entries, sorted by path.
+    List<ImageEntry> entries() {
+        var entries = new ArrayList<ImageEntry>();
+        var directories = new ArrayDeque<>(List.of(root));
+        while (!directories.isEmpty()) {
+            directories
+                    .remove()
+                    .children
+                    .forEach((name, node) -> {
+                        // AUFS keeps the targets of hard links in a directory with this prefix.
+                        if (!node.isOmitted && !name.startsWith(WHITEOUT)) {
+                            entries.add(node.entry);
+                            directories.add(node);
+                        }
+                    });
+        }
+        entries.sort(Comparator.comparing(ImageEntry::path));
+        return entries;
+    }
+}

@@ -1,0 +1,76 @@
+package io.faultline.toolchain.image;
+
+import io.faultline.toolchain.Directories;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+
+/// A store with its own project directory, cache and home directory.
+final class StoreFixture {
+
+    final Path root;
+    final Path project;
+    final ImageCache cache;
+    final List<String> progress = new CopyOnWriteArrayList<>();
+    ImageLimits limits = ImageLimits.DEFAULT;
+
+    StoreFixture(Path root) throws IOException {
+        this.root = root;
+        project = Files.createDirectories(root.resolve("project"));
+        cache = new ImageCache(root.resolve("cache"));
+    }
+
+    Path lockFile() {
+        return project.resolve("faultline.lock");
+    }
+
+    ImageStore store() {
+        return new ImageStore(lockFile(), progress::add, cache, limits);
+    }
+
+    Image resolve(String reference) {
+        return store().resolve(reference);
+    }
+
+    Image load(byte[] archive) throws IOException {
+        Files.write(project.resolve("app.tar"), archive);
+        return resolve("app.tar");
+    }
+
+    Image load(TestLayer... layers) throws IOException {
+        var image = new TestImage();
+        Stream.of(layers).forEach(image::layer);
+        return load(TestImage.tar(image.dockerFiles()));
+    }
+
+    /// The files in the cache, except for locks.
+    List<Path> cachedFiles() {
+        return Directories.files(cache.directory()).stream()
+                .filter(Files::isRegularFile)
+                .filter(it -> !it.toString().endsWith(".lock"))
+                .toList();
+    }
+
+    /// Each entry as `path/`, `path=content` or `path -> target`.
+    static List<String> listing(Image image) throws IOException {
+        var lines = new ArrayList<String>();
+        for (var it : image.entries()) {
+            lines.add(
+                    it.path()
+                            + switch (it.type()) {
+                                case DIRECTORY -> "/";
+                                case SYMLINK -> " -> " + it.target();
+                                case FILE ->
+                                        "="
+                                                + Files.readString(
+                                                        image.contents().resolve(it.target()));
+                            });
+        }
+        return lines;
+    }
+}
