@@ -4,7 +4,8 @@ import io.faultline.kernel.SimTime;
 
 import java.util.List;
 
-/// A SQL transaction as observed at a simulated database server: its statements and its outcome.
+/// A SQL transaction as observed at a simulated database server: its statements and its outcome. A
+/// Redis command counts as one too.
 ///
 /// @param host the server
 /// @param client the host that sent the transaction
@@ -44,6 +45,8 @@ public record SqlTransaction(
         COMMITTED,
         ROLLED_BACK,
         /// The connection ended before the server reported either.
-        DISCONNECTED
+        DISCONNECTED,
+        /// It is a single command of Redis.
+        NONE
     }
 }

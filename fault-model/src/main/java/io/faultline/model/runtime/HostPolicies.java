@@ -19,12 +19,20 @@ import java.util.Optional;
 /// @param policies by host; looked up, never iterated
 public record HostPolicies(Map<NodeId, Policy> policies) implements Part {
 
+    /// What a host can wait for before it first starts.
+    public enum Condition {
+        STARTED,
+        /// As `STARTED` for a host without a health check.
+        HEALTHY,
+        /// Its program has exited with 0.
+        COMPLETED
+    }
+
+    public record Awaited(NodeId host, Condition condition) {}
+
     /// The settings of one host.
-    ///
-    /// @param dependencies the hosts that must be healthy, or without a health check have started,
-    ///   before it first starts
     public record Policy(
-            CpuSettings cpu, Optional<HealthCheck> healthCheck, List<NodeId> dependencies) {
+            CpuSettings cpu, Optional<HealthCheck> healthCheck, List<Awaited> dependencies) {
 
         private static final Policy NONE =
                 new Policy(CpuSettings.FREE, Optional.empty(), List.of());
@@ -39,6 +47,13 @@ public record HostPolicies(Map<NodeId, Policy> policies) implements Part {
         return world.shared(HostPolicies.class, () -> new HostPolicies(Map.of()))
                 .policies
                 .getOrDefault(host, Policy.NONE);
+    }
+
+    /// Whether another host waits for the completion of this one's program.
+    static boolean isOneShot(World world, NodeId host) {
+        var completion = new Awaited(host, Condition.COMPLETED);
+        return world.nodes().stream()
+                .anyMatch(it -> of(world, it.id()).dependencies.contains(completion));
     }
 
     /// The real processor time of each host that has started.

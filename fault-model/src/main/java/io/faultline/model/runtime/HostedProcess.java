@@ -69,12 +69,15 @@ abstract class HostedProcess extends Guest {
     /// The other replicas that wait for these steps.
     private final Set<HostedProcess> waiting = new LinkedHashSet<>();
 
-    /// The hosts that wait for this one to become healthy, or to start.
+    /// The hosts that wait for this one to start, to become healthy or to complete.
     private final Set<HostedProcess> dependents = new LinkedHashSet<>();
 
     private Processors processors;
     private Optional<HealthProber> prober = Optional.empty();
     private boolean hasLaunched;
+
+    /// Whether it is a one-shot program that has succeeded. It does not start again.
+    private boolean hasCompleted;
 
     /// Present while it is being stopped because of its health check.
     private Optional<PendingRestart> pendingRestart = Optional.empty();
@@ -213,7 +216,7 @@ abstract class HostedProcess extends Guest {
 
     /// Starts the program, unless its node has crashed since the start was scheduled.
     public void boot(int incarnation) {
-        if (!host().isUp() || host().incarnation() != incarnation || !isAtRest()) {
+        if (!host().isUp() || host().incarnation() != incarnation || !isAtRest() || hasCompleted) {
             return;
         }
         if (starts == 0 && (awaitsFirstReplica() || awaitsDependency())) {
@@ -249,7 +252,8 @@ abstract class HostedProcess extends Guest {
         if (step.isEmpty()) {
             processors.chargeStart();
             hasLaunched = true;
-            prober.ifPresentOrElse(HealthProber::start, this::releaseDependents);
+            prober.ifPresent(HealthProber::start);
+            releaseDependents();
         }
         launch(starts, step);
     }
@@ -258,12 +262,22 @@ abstract class HostedProcess extends Guest {
     private boolean awaitsDependency() {
         var awaited =
                 HostPolicies.of(world, lifetime.node).dependencies().stream()
-                        .flatMap(it -> world.node(it).residents(HostedProcess.class))
-                        .filter(it ->
-                                !it.prober.map(HealthProber::isHealthy).orElse(it.hasLaunched))
+                        .flatMap(it ->
+                                world.node(it.host())
+                                        .residents(HostedProcess.class)
+                                        .filter(other -> !other.meets(it.condition())))
                         .findFirst();
         awaited.ifPresent(it -> it.dependents.add(this));
         return awaited.isPresent();
+    }
+
+    @NonEvent
+    private boolean meets(HostPolicies.Condition condition) {
+        return switch (condition) {
+            case STARTED -> hasLaunched;
+            case HEALTHY -> prober.map(HealthProber::isHealthy).orElse(hasLaunched);
+            case COMPLETED -> hasCompleted;
+        };
     }
 
     @NonEvent
@@ -350,6 +364,10 @@ abstract class HostedProcess extends Guest {
         var exit = observe(new ProgramExited(code));
         if (isAskedToStop()) {
             annotate(exit, new RequestedExit());
+        } else if (code == 0 && HostPolicies.isOneShot(world, lifetime.node)) {
+            annotate(exit, new RequestedExit());
+            hasCompleted = true;
+            releaseDependents();
         }
         if (host().isLeaving()) {
             host().stopOnceDone(host().incarnation());

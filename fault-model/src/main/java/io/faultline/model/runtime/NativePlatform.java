@@ -160,8 +160,8 @@ final class NativePlatform implements SimulatedHost {
     }
 
     @Override
-    public ProcessObserver executed(Path file) {
-        return process.executed(file);
+    public ProcessObserver executed(String name, Path file) {
+        return process.executed(name, file);
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.faultline.model.runtime.crash.Executables;
 import io.faultline.model.runtime.disk.FileTree;
 import io.faultline.model.runtime.disk.HostDisks;
 import io.faultline.model.runtime.net.ResolverFiles;
+import io.faultline.supervisor.Container;
 import io.faultline.supervisor.ProcessObserver;
 import io.faultline.supervisor.Supervisor;
 import io.faultline.supervisor.file.HostFiles;
@@ -68,7 +69,13 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
     @Override
     void launch(int start, OptionalInt step) {
         if (files == null) {
-            files = new HostFiles(root, memory, launch.template(), launch.compiler());
+            files =
+                    new HostFiles(
+                            root,
+                            memory,
+                            launch.template(),
+                            launch.first().container().map(Container::root),
+                            launch.compiler());
             disks.completeBeforeCopy(spec.node().name(), files::copyAll);
             spec.setup().ifPresent(this::restore);
         }
@@ -110,8 +117,9 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
         return filter.isPresent() ? filter.get() : network();
     }
 
-    ProcessObserver executed(Path file) {
+    ProcessObserver executed(String name, Path file) {
         return new CrashObserver(
+                name,
                 file,
                 new CrashObserver.Host() {
                     @Override
@@ -194,7 +202,11 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
     @NonEvent
     public void install(String version) {
         launch = spec.versions().get(version);
-        if (files != null) {
+        var container = launch.first().container();
+        if (files != null && container.isPresent()) {
+            disk().store();
+            files.replaceImage(container.get().root(), () -> FileTree.empty(root));
+        } else if (files != null) {
             files.replaceTemplate(launch.template());
         }
     }

@@ -4,13 +4,11 @@ import io.faultline.linux.Errno;
 import io.faultline.linux.ErrnoException;
 import io.faultline.linux.abi.Flag;
 import io.faultline.supervisor.file.FileHandle;
-import io.faultline.supervisor.ptrace.GuestLauncher;
 import io.faultline.supervisor.ptrace.GuestText;
 
 import java.util.OptionalLong;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /// The simulated kernel's handlers for the attributes of a file: permissions, owner, times and
 /// extended attributes. The `flags` are those of an `*at` call.
@@ -25,20 +23,17 @@ record AttributeCalls(Kernel kernel, PathCalls paths) {
 
     long chmod(InterceptedCall call, PathArgument path, int flags, int mode) {
         paths.handle(call, path, flags)
-                .ifPresent(file -> kernel.files().setPermissions(file, mode));
+                .ifPresent(file -> kernel.files().attributes().setPermissions(file, mode));
         return 0;
     }
 
-    /// The one user owns all files that can be changed.
-    ///
     /// @param index of the argument with the owner; the group follows it
     long chown(InterceptedCall call, PathArgument path, int flags, int index) {
-        var file = paths.handle(call, path, flags);
-        ErrnoException.failIf(
-                IntStream.of(call.intArg(index), call.intArg(index + 1))
-                        .anyMatch(id -> id != -1 && id != GuestLauncher.USER),
-                Errno.EPERM);
-        file.ifPresent(it -> kernel.files().setAttributes(it, () -> {}));
+        paths.handle(call, path, flags)
+                .ifPresent(file ->
+                        kernel.files()
+                                .attributes()
+                                .setOwner(file, call.intArg(index), call.intArg(index + 1)));
         return 0;
     }
 
@@ -107,8 +102,8 @@ record AttributeCalls(Kernel kernel, PathCalls paths) {
             paths.handle(call, path, flags)
                     .ifPresent(file ->
                             kernel.files()
-                                    .setAttributes(
-                                            file, () -> file.node().setTimes(accessed, modified)));
+                                    .attributes()
+                                    .change(file, () -> file.node().setTimes(accessed, modified)));
         }
         return 0;
     }
@@ -161,7 +156,7 @@ record AttributeCalls(Kernel kernel, PathCalls paths) {
         ErrnoException.failIf(
                 call.hasFlag(4, XATTR_REPLACE) && !attributes.containsKey(name), Errno.ENODATA);
         var value = call.memory.read(call.arg(2), call.intArg(3));
-        kernel.files().setAttributes(file, () -> attributes.put(name, value));
+        kernel.files().attributes().change(file, () -> attributes.put(name, value));
         return 0;
     }
 
@@ -169,7 +164,9 @@ record AttributeCalls(Kernel kernel, PathCalls paths) {
         var file = extended(call, path, flags);
         var name = name(call);
         ErrnoException.failIf(!file.node().extendedAttributes().containsKey(name), Errno.ENODATA);
-        kernel.files().setAttributes(file, () -> file.node().extendedAttributes().remove(name));
+        kernel.files()
+                .attributes()
+                .change(file, () -> file.node().extendedAttributes().remove(name));
         return 0;
     }
 }

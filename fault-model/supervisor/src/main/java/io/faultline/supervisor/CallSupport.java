@@ -94,6 +94,7 @@ final class CallSupport {
         list(partial("holes count as data"), SystemCall.LSEEK);
         list(partial("without resource usage"), SystemCall.WAIT4, SystemCall.WAITID);
         list(partial("does not check sessions"), SystemCall.SETPGID);
+        list(partial("fails; see `CHANGING_THE_ROOT`"), SystemCall.CHROOT);
         list(partial("only `IPC_RMID` and `IPC_STAT`"), SystemCall.SHMCTL);
         list(
                 partial(
@@ -120,8 +121,6 @@ final class CallSupport {
         list(fallback(ENOSYS, "`futex`"), SystemCall.FUTEX_WAITV);
         list(
                 denied(EPERM, "needs a capability"),
-                SystemCall.SETGROUPS,
-                SystemCall.CHROOT,
                 SystemCall.MOUNT,
                 SystemCall.UMOUNT2,
                 SystemCall.SETTIMEOFDAY,

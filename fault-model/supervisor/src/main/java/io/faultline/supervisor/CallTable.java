@@ -6,7 +6,7 @@ import io.faultline.linux.ErrnoException;
 import io.faultline.linux.Invariants;
 import io.faultline.linux.abi.Flag;
 import io.faultline.supervisor.amd64.SystemCall;
-import io.faultline.supervisor.ptrace.GuestLauncher;
+import io.faultline.supervisor.file.Capabilities;
 import io.faultline.supervisor.ptrace.RealSystem;
 
 import java.util.Collections;
@@ -50,6 +50,7 @@ final class CallTable {
         addSignals(new GuestSignalCalls(kernel));
         addMemory(new MemoryCalls(kernel, new LibraryPatches(kernel)));
         addMachine(new MachineCalls(kernel));
+        addCredentials(new CredentialCalls(kernel));
         addScheduling(new SchedulingCalls(kernel));
         addDescriptors(new LockCalls(kernel));
         addTransfers(new TransferCalls(kernel));
@@ -71,6 +72,7 @@ final class CallTable {
     /// @return the result, a negated error number, [InterceptedCall#BLOCKED] or
     ///   [InterceptedCall#NO_RETURN]
     long handle(InterceptedCall call) {
+        kernel.mounts().actAs(call.process.credentials);
         try {
             var handler = handlers.get(call.name);
             if (handler == null) {
@@ -176,23 +178,48 @@ final class CallTable {
         on(segments::shmctl, SystemCall.SHMCTL);
     }
 
-    private void addMachine(MachineCalls machine) {
+    private void addCredentials(CredentialCalls ids) {
         on(
-                _ -> GuestLauncher.USER,
-                SystemCall.GETUID,
-                SystemCall.GETEUID,
-                SystemCall.GETGID,
-                SystemCall.GETEGID,
-                SystemCall.SETFSUID,
+                call -> Integer.toUnsignedLong(call.process.credentials.user().real()),
+                SystemCall.GETUID);
+        on(
+                call -> Integer.toUnsignedLong(call.process.credentials.user().effective()),
+                SystemCall.GETEUID);
+        on(
+                call -> Integer.toUnsignedLong(call.process.credentials.group().real()),
+                SystemCall.GETGID);
+        on(
+                call -> Integer.toUnsignedLong(call.process.credentials.group().effective()),
+                SystemCall.GETEGID);
+        on(call -> ids.getAll(call, call.process.credentials.user()), SystemCall.GETRESUID);
+        on(call -> ids.getAll(call, call.process.credentials.group()), SystemCall.GETRESGID);
+        on(call -> ids.changeUser(call, CredentialCalls::set), SystemCall.SETUID);
+        on(call -> ids.changeGroup(call, CredentialCalls::set), SystemCall.SETGID);
+        on(call -> ids.changeUser(call, CredentialCalls::setRealAndEffective), SystemCall.SETREUID);
+        on(
+                call -> ids.changeGroup(call, CredentialCalls::setRealAndEffective),
+                SystemCall.SETREGID);
+        on(call -> ids.changeUser(call, CredentialCalls::setAll), SystemCall.SETRESUID);
+        on(call -> ids.changeGroup(call, CredentialCalls::setAll), SystemCall.SETRESGID);
+        on(
+                call ->
+                        ids.setFileSystemId(
+                                call, call.process.credentials.user(), Capabilities.SETUID),
+                SystemCall.SETFSUID);
+        on(
+                call ->
+                        ids.setFileSystemId(
+                                call, call.process.credentials.group(), Capabilities.SETGID),
                 SystemCall.SETFSGID);
-        on(_ -> 0, SystemCall.GETGROUPS);
+        on(ids::getgroups, SystemCall.GETGROUPS);
+        on(ids::setgroups, SystemCall.SETGROUPS);
+        on(ids::capset, SystemCall.CAPSET);
+        on(ids::capget, SystemCall.CAPGET);
+        on(ids::chroot, SystemCall.CHROOT);
+    }
+
+    private void addMachine(MachineCalls machine) {
         on(call -> call.intArg(0) == -1 ? 0 : -Errno.EINVAL, SystemCall.PERSONALITY);
-        on(machine::getresuid, SystemCall.GETRESUID, SystemCall.GETRESGID);
-        on(call -> machine.setIds(call, 1), SystemCall.SETUID, SystemCall.SETGID);
-        on(call -> machine.setIds(call, 2), SystemCall.SETREUID, SystemCall.SETREGID);
-        on(call -> machine.setIds(call, 3), SystemCall.SETRESUID, SystemCall.SETRESGID);
-        on(machine::capset, SystemCall.CAPSET);
-        on(machine::capget, SystemCall.CAPGET);
         on(machine::getrandom, SystemCall.GETRANDOM);
         on(machine::uname, SystemCall.UNAME);
         on(machine::sysinfo, SystemCall.SYSINFO);

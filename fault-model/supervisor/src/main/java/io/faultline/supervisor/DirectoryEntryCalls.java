@@ -3,7 +3,9 @@ package io.faultline.supervisor;
 import io.faultline.linux.Errno;
 import io.faultline.linux.ErrnoException;
 import io.faultline.linux.OpenFlags;
+import io.faultline.linux.abi.Facility;
 import io.faultline.linux.abi.Flag;
+import io.faultline.supervisor.file.Capabilities;
 import io.faultline.supervisor.file.FileType;
 import io.faultline.supervisor.file.MountTable.Location;
 import io.faultline.supervisor.file.OpenFile;
@@ -48,7 +50,10 @@ record DirectoryEntryCalls(Kernel kernel, PathCalls paths) {
                 Stream.of(FileType.REGULAR, FileType.PIPE, FileType.SOCKET)
                         .filter(it -> code == 0 || it.code() == code)
                         .findFirst()
-                        .orElseThrow(() -> new ErrnoException(Errno.EPERM));
+                        .orElseThrow(() ->
+                                call.process.credentials.capabilities().has(Capabilities.MKNOD)
+                                        ? kernel.refuse(Facility.DEVICE_NODES)
+                                        : new ErrnoException(Errno.EPERM));
         return change(
                 call,
                 path,

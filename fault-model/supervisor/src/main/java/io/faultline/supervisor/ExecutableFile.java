@@ -3,6 +3,7 @@ package io.faultline.supervisor;
 import io.faultline.linux.Errno;
 import io.faultline.linux.ErrnoException;
 import io.faultline.linux.OpenFlags;
+import io.faultline.supervisor.file.Credentials;
 import io.faultline.supervisor.file.ElfFile;
 import io.faultline.supervisor.file.FileType;
 import io.faultline.supervisor.file.MountTable.Location;
@@ -27,7 +28,21 @@ record ExecutableFile(
     private static final int FIRST_LINE = 256;
 
     private static final int MOST_SCRIPTS = 4;
-    private static final int OWNER_EXECUTE = 0x40;
+
+    /// The first of some paths that can be executed.
+    ///
+    /// @throws ErrnoException as `execvp` fails
+    static ExecutableFile search(Kernel kernel, GuestProcess process, List<String> paths) {
+        int errno = Errno.ENOENT;
+        for (var path : paths) {
+            try {
+                return find(kernel, process, path);
+            } catch (ErrnoException e) {
+                errno = e.errno() == Errno.ENOENT ? errno : e.errno();
+            }
+        }
+        throw new ErrnoException(errno);
+    }
 
     /// @throws ErrnoException as `execve` fails
     static ExecutableFile find(Kernel kernel, GuestProcess process, String path) {
@@ -76,7 +91,10 @@ record ExecutableFile(
                                             linker,
                                             _ ->
                                                     new GuestLauncher.Relink(
-                                                            linker.real(), interpreter::replace)))
+                                                            kernel.files().content(linker),
+                                                            interpreter::replace,
+                                                            kernel.files()
+                                                                    .relinked(binary, linker))))
                             .filter(_ -> !isReal);
                 });
     }
@@ -85,7 +103,9 @@ record ExecutableFile(
     private static <T> T read(Kernel kernel, Location location, Function<OpenFile, T> reader) {
         var stat = kernel.files().stat(location);
         ErrnoException.failIf(
-                !FileType.REGULAR.isOf(stat) || (stat.mode() & OWNER_EXECUTE) == 0, Errno.EACCES);
+                !FileType.REGULAR.isOf(stat)
+                        || !kernel.mounts().caller().mayAccess(stat, Credentials.EXECUTE),
+                Errno.EACCES);
         var file = kernel.files().open(location, OpenFlags.READ_ONLY, 0);
         file.retain();
         try {
@@ -95,8 +115,13 @@ record ExecutableFile(
         }
     }
 
-    GuestLauncher.Binary binary() {
+    GuestLauncher.Binary binary(Kernel kernel, GuestProcess process) {
+        var user = process.credentials.user();
+        var group = process.credentials.group();
         return new GuestLauncher.Binary(
-                location.real(), !location.name().equals(location.real()), relink);
+                kernel.files().content(location),
+                !location.name().equals(location.real()),
+                relink,
+                List.of(user.real(), user.effective(), group.real(), group.effective()));
     }
 }

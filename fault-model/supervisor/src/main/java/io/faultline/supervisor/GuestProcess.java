@@ -1,5 +1,6 @@
 package io.faultline.supervisor;
 
+import io.faultline.supervisor.file.Credentials;
 import io.faultline.supervisor.file.DescriptorTable;
 import io.faultline.supervisor.file.OpenFile;
 import io.faultline.supervisor.file.OpenFileDescription;
@@ -39,6 +40,7 @@ final class GuestProcess {
     AddressSpace memory = new AddressSpace();
     String executable = "";
     ProcessObserver observer;
+    Credentials credentials = Credentials.SERVICE;
     String directory = "/";
     int group;
     int session;
@@ -103,6 +105,7 @@ final class GuestProcess {
         executable = parent.executable;
         observer = parent.observer.forked();
         side = parent.side;
+        credentials = parent.credentials;
         directory = parent.directory;
         group = parent.group;
         session = parent.session;
@@ -121,7 +124,7 @@ final class GuestProcess {
     }
 
     int parentId() {
-        return parent == null ? ProcessTable.INIT : parent.id;
+        return parent != null ? parent.id : id == ProcessTable.INIT ? 0 : ProcessTable.INIT;
     }
 
     void deleteTimers() {

@@ -14,10 +14,17 @@ record GuestSignalCalls(Kernel kernel) {
         var targets =
                 kernel.processes().all().stream()
                         .filter(it ->
-                                id == -1 ? it != call.process : it.id == id || it.group == group)
+                                id == -1
+                                        ? it != call.process && it.id != ProcessTable.INIT
+                                        : it.id == id || it.group == group)
                         .toList();
         ErrnoException.failIf(targets.isEmpty(), Errno.ESRCH);
-        targets.forEach(process -> kernel.signals().send(process, signal));
+        var permitted =
+                targets.stream()
+                        .filter(it -> call.process.credentials.maySignal(it.credentials))
+                        .toList();
+        ErrnoException.failIf(permitted.isEmpty(), Errno.EPERM);
+        permitted.forEach(process -> kernel.signals().send(process, signal));
         return 0;
     }
 

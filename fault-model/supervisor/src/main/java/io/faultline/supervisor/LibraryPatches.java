@@ -43,7 +43,7 @@ final class LibraryPatches {
                 }
             }
         } else if (isFirstSegment(mapping)
-                && file.mount() == Mount.INSTALLED
+                && (file.mount() == Mount.INSTALLED || file.mount() == Mount.IMAGE)
                 && isThreadLibrary(file.name())) {
             for (var symbol :
                     locks.computeIfAbsent(

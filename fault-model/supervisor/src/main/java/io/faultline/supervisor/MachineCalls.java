@@ -3,22 +3,17 @@ package io.faultline.supervisor;
 import io.faultline.linux.Errno;
 import io.faultline.linux.ErrnoException;
 import io.faultline.supervisor.amd64.Abi;
-import io.faultline.supervisor.ptrace.GuestLauncher;
 
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.List;
 
-/// The simulated kernel's handlers for the system calls that describe the machine and the user,
-/// such as `uname`, `sysinfo` and `getrandom`. For determinism, no result depends on the real
-/// machine.
+/// The simulated kernel's handlers for the system calls that describe the machine, such as `uname`,
+/// `sysinfo` and `getrandom`. For determinism, no result depends on the real machine.
 record MachineCalls(Kernel kernel) {
     static final int PROCESSORS = 2;
     static final long MEMORY = 4L << 30;
     static final String RELEASE = "6.1.0";
 
-    private static final int CAPABILITY_VERSION_1 = 0x1998_0330;
-    private static final int CAPABILITY_VERSION_3 = 0x2008_0522;
     private static final int LONGEST_RANDOM = 1 << 20;
     private static final int UTSNAME_FIELD = 65;
     private static final int SYSINFO_SIZE = 112;
@@ -28,40 +23,6 @@ record MachineCalls(Kernel kernel) {
     private static final int GRND_FLAGS = 7;
     private static final long DISK_BLOCKS = 1 << 24;
     private static final int NAME_MAX = 255;
-
-    long getresuid(InterceptedCall call) {
-        for (int i = 0; i < 3; i++) {
-            call.memory.writeInt(call.arg(i), GuestLauncher.USER);
-        }
-        return 0;
-    }
-
-    long setIds(InterceptedCall call, int count) {
-        for (int i = 0; i < count; i++) {
-            ErrnoException.failIf(
-                    call.intArg(i) != GuestLauncher.USER && call.intArg(i) != -1, Errno.EPERM);
-        }
-        return 0;
-    }
-
-    /// An ordinary user has no capabilities.
-    long capget(InterceptedCall call) {
-        if (call.memory.readInt(call.arg(0)) == 0) { // The caller asks for the version.
-            call.memory.writeInt(call.arg(0), CAPABILITY_VERSION_3);
-        }
-        call.memory.write(call.arg(1), new byte[capabilitiesSize(call)]);
-        return 0;
-    }
-
-    /// Succeeds only for the empty sets.
-    long capset(InterceptedCall call) {
-        var sets = call.memory.read(call.arg(1), capabilitiesSize(call));
-        return Arrays.equals(sets, new byte[sets.length]) ? 0 : -Errno.EPERM;
-    }
-
-    private static int capabilitiesSize(InterceptedCall call) {
-        return call.memory.readInt(call.arg(0)) == CAPABILITY_VERSION_1 ? 12 : 24;
-    }
 
     long getrandom(InterceptedCall call) {
         ErrnoException.failIf((call.intArg(2) & ~GRND_FLAGS) != 0, Errno.EINVAL);

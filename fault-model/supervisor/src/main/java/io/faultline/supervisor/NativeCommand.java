@@ -6,7 +6,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// The command line, environment and working directory with which the [Supervisor] starts a native
 /// Linux program as the first process of a simulated host.
@@ -16,12 +18,14 @@ import java.util.TreeMap;
 ///   [io.faultline.supervisor.file.Installations] gives them
 /// @param directory its working directory
 /// @param spinLimit how much real processor time a thread may use between two system calls
+/// @param container present if the host runs from an image
 public record NativeCommand(
         List<String> arguments,
         Map<String, String> environment,
         List<Path> installations,
         String directory,
-        Duration spinLimit) {
+        Duration spinLimit,
+        Optional<Container> container) {
     /// The directory in which the fallback SDK of Antithesis expects its output file.
     public static final String SDK_DIRECTORY = "/dev";
 
@@ -39,12 +43,19 @@ public record NativeCommand(
 
     public NativeCommand(
             List<String> arguments, Map<String, String> environment, List<Path> installations) {
-        this(arguments, environment, installations, "/", SPIN_LIMIT);
+        this(arguments, environment, installations, "/", SPIN_LIMIT, Optional.empty());
+    }
+
+    /// The same command in a container.
+    public NativeCommand in(Container other) {
+        return new NativeCommand(
+                arguments, environment, installations, directory, spinLimit, Optional.of(other));
     }
 
     /// The same command in another working directory.
     public NativeCommand in(String other) {
-        return new NativeCommand(arguments, environment, installations, other, spinLimit);
+        return new NativeCommand(
+                arguments, environment, installations, other, spinLimit, container);
     }
 
     /// Another command in the same environment, which also finds the programs that are installed
@@ -53,7 +64,17 @@ public record NativeCommand(
         var variables = new TreeMap<>(environment);
         variables.putIfAbsent(
                 "PATH", Path.of(arguments.getFirst()).getParent() + ":" + SYSTEM_PATH);
-        return new NativeCommand(other, variables, installations, directory, spinLimit);
+        return new NativeCommand(other, variables, installations, directory, spinLimit, container);
+    }
+
+    /// The paths at which its executable may be, as for `execvp(3)`.
+    public List<String> candidates() {
+        var name = arguments.getFirst();
+        return name.contains("/")
+                ? List.of(name)
+                : Stream.of(environment.getOrDefault("PATH", SYSTEM_PATH).split(":"))
+                        .map(it -> (it.isEmpty() ? "." : it) + "/" + name)
+                        .toList();
     }
 
     /// All variables as `NAME=value`, with the defaults of a container.

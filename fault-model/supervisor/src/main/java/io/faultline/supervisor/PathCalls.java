@@ -9,7 +9,6 @@ import io.faultline.supervisor.file.Directory;
 import io.faultline.supervisor.file.FileHandle;
 import io.faultline.supervisor.file.FileType;
 import io.faultline.supervisor.file.Inotify;
-import io.faultline.supervisor.file.MountTable;
 import io.faultline.supervisor.file.MountTable.Location;
 import io.faultline.supervisor.file.MountTable.Mount;
 import io.faultline.supervisor.file.OpenFile;
@@ -29,7 +28,7 @@ record PathCalls(Kernel kernel) {
 
     private static final int ALL_ACCESS = 0x1FF;
     private static final int ALL_MODES = 7;
-    private static final int W_OK = 2;
+    private static final int AT_EACCESS = 0x200;
     private static final int OWNER_SHIFT = 6;
 
     Location resolve(InterceptedCall call, PathArgument argument, boolean follows) {
@@ -204,11 +203,19 @@ record PathCalls(Kernel kernel) {
     long access(InterceptedCall call, PathArgument path, int wanted, int flags) {
         ErrnoException.failIf((wanted & ~ALL_MODES) != 0, Errno.EINVAL);
         var location = resolve(call, path, kernel.require(Flag.Group.AT, flags));
-        int granted = stat(call, location).mode() >> OWNER_SHIFT;
-        ErrnoException.failIf(
-                (wanted & W_OK) != 0 && location.mount() == MountTable.Mount.INSTALLED,
-                Errno.EROFS);
-        return (granted & wanted) == wanted ? 0 : -Errno.EACCES;
+        var device = special(call, location, OpenFlags.READ_ONLY);
+        if (device.isPresent()) { // It has no owner.
+            return (device.get().stat().mode() >> OWNER_SHIFT & wanted) == wanted
+                    ? 0
+                    : -Errno.EACCES;
+        }
+        var caller = call.process.credentials;
+        kernel.files()
+                .requireAccess(
+                        location,
+                        OpenFlags.has(flags, AT_EACCESS) ? caller : caller.asRealUser(),
+                        wanted);
+        return 0;
     }
 
     long readlink(InterceptedCall call, PathArgument path, long buffer, int size) {

@@ -34,7 +34,6 @@ record ProcessCalls(Kernel kernel) {
     private static final int P_PID = 1;
     private static final int P_PGID = 2;
     private static final int P_PIDFD = 3;
-    private static final int LAST_CAPABILITY = 40;
 
     long getpgid(InterceptedCall call) {
         return kernel.processes().get(call.process, call.intArg(0)).group;
@@ -85,26 +84,22 @@ record ProcessCalls(Kernel kernel) {
                 yield 0;
             }
             case PR_SET_NAME, PR_GET_NAME -> call.executeUnchanged();
-            case PR_CAPBSET_READ ->
-                    call.arg(1) < 0 || call.arg(1) > LAST_CAPABILITY ? -Errno.EINVAL : 0;
+            case PR_CAPBSET_READ,
+                    PR_CAPBSET_DROP,
+                    PR_GET_SECUREBITS,
+                    PR_SET_SECUREBITS,
+                    PR_GET_KEEPCAPS,
+                    PR_SET_KEEPCAPS ->
+                    new CredentialCalls(kernel).prctl(call, option);
             case PR_GET_DUMPABLE, PR_GET_THP_DISABLE, PR_GET_NO_NEW_PRIVS, PR_GET_TIMERSLACK -> 1;
             case PR_SET_DUMPABLE,
                     PR_SET_TIMERSLACK,
                     PR_SET_THP_DISABLE,
-                    PR_GET_KEEPCAPS,
-                    PR_SET_KEEPCAPS,
                     PR_GET_SECCOMP,
-                    PR_GET_SECUREBITS,
                     PR_SET_NO_NEW_PRIVS,
                     PR_CAP_AMBIENT ->
                     0;
-            case PR_SET_SECCOMP,
-                    PR_CAPBSET_DROP,
-                    PR_SET_SECUREBITS,
-                    PR_SET_MM,
-                    PR_GET_AUXV,
-                    PR_SET_VMA,
-                    PR_SET_PTRACER ->
+            case PR_SET_SECCOMP, PR_SET_MM, PR_GET_AUXV, PR_SET_VMA, PR_SET_PTRACER ->
                     throw kernel.refuse(option);
         };
     }

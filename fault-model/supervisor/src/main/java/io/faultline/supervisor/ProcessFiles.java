@@ -6,11 +6,11 @@ import static io.faultline.linux.abi.Support.partial;
 import io.faultline.linux.abi.Feature;
 import io.faultline.linux.abi.Resource;
 import io.faultline.linux.abi.Support;
+import io.faultline.supervisor.file.Credentials;
 import io.faultline.supervisor.file.GeneratedDirectory;
 import io.faultline.supervisor.file.GeneratedFile;
 import io.faultline.supervisor.file.OpenFile;
 import io.faultline.supervisor.file.OpenFileDescription;
-import io.faultline.supervisor.ptrace.GuestLauncher;
 
 import java.util.List;
 import java.util.Locale;
@@ -259,19 +259,24 @@ record ProcessFiles(Kernel kernel) {
     }
 
     private String status(GuestProcess process) {
-        return "Name:\t%s\nState:\t%s\nTgid:\t%3$s\nPid:\t%3$s\nPPid:\t%4$s\nUid:%5$s\nGid:%5$s\nThreads:\t%6$s\n"
+        return "Name:\t%s\nState:\t%s\nTgid:\t%3$s\nPid:\t%3$s\nPPid:\t%4$s\nUid:%5$s\nGid:%6$s\nThreads:\t%7$s\n"
                         .formatted(
                                 command(process),
                                 state(process),
                                 process.id,
                                 process.parentId(),
-                                ("\t" + GuestLauncher.USER).repeat(4),
+                                text(process.credentials.user()),
+                                text(process.credentials.group()),
                                 process.threads.size())
                 + real(process, "status")
                         .lines()
                         .filter(line -> SIGNAL_SETS.stream().anyMatch(line::startsWith))
                         .map(line -> line + "\n")
                         .collect(Collectors.joining());
+    }
+
+    private static String text(Credentials.Ids ids) {
+        return "\t%s\t%s\t%s\t%2$s".formatted(ids.real(), ids.effective(), ids.saved());
     }
 
     private static String limits(GuestProcess process) {

@@ -3,6 +3,7 @@ package io.faultline.supervisor;
 import io.faultline.linux.Errno;
 import io.faultline.linux.ErrnoException;
 import io.faultline.linux.OpenFlags;
+import io.faultline.supervisor.file.Credentials;
 import io.faultline.supervisor.file.Device;
 import io.faultline.supervisor.ptrace.GuestLauncher;
 import io.faultline.supervisor.ptrace.Tracee;
@@ -25,10 +26,13 @@ final class ProcessTable {
     /// The bits of a wait status that hold the fatal signal.
     static final int SIGNAL_BITS = 0x7F;
 
-    /// The parent of the first process, and of orphans.
+    /// The first process of a container; on another host, its parent. It adopts orphans.
     static final int INIT = 1;
 
     private static final int SIGNALLED = 128;
+
+    /// The exit code with which a shell reports a missing command.
+    private static final int NOT_FOUND = 127;
 
     private final Kernel kernel;
     private final GuestLauncher launcher;
@@ -46,7 +50,9 @@ final class ProcessTable {
     }
 
     void startFirst(NativeCommand command) {
-        first = new GuestProcess(++lastId, () -> ++lastInode);
+        boolean isInit = command.container().filter(it -> !it.hasInit()).isPresent();
+        first = new GuestProcess(isInit ? INIT : ++lastId, () -> ++lastInode);
+        first.isSubreaper = isInit;
         start(first, command, kernel.host()::print);
     }
 
@@ -73,7 +79,9 @@ final class ProcessTable {
         var path = command.arguments().getFirst();
         try {
             process.directory = command.directory();
-            var file = ExecutableFile.find(kernel, process, path);
+            command.container().ifPresent(it -> process.credentials = it.credentials());
+            kernel.mounts().actAs(process.credentials);
+            var file = ExecutableFile.search(kernel, process, command.candidates());
             var arguments =
                     file.leading().isEmpty()
                             ? command.arguments()
@@ -81,10 +89,15 @@ final class ProcessTable {
                                             file.leading().stream(),
                                             command.arguments().stream().skip(1))
                                     .toList();
-            launcher.load(tracee, file.binary(), arguments, command.variables());
+            launcher.load(tracee, file.binary(kernel, process), arguments, command.variables());
             loaded(thread, file);
         } catch (ErrnoException e) {
-            host.abort("%s cannot start %s: %s".formatted(host.name(), path, e.getMessage()));
+            if (process.side == null) {
+                host.abort("%s cannot start %s: %s".formatted(host.name(), path, e.getMessage()));
+            } else {
+                process.observer = process.side;
+                end(process, NOT_FOUND << Byte.SIZE);
+            }
         }
     }
 
@@ -117,7 +130,12 @@ final class ProcessTable {
         releaseRobustFutexes(caller.process);
         var thread = endOtherThreads(caller);
         try {
-            launcher.load(thread.tracee, file.binary(), file.leading(), arguments, environment);
+            launcher.load(
+                    thread.tracee,
+                    file.binary(kernel, caller.process),
+                    file.leading(),
+                    arguments,
+                    environment);
         } catch (ErrnoException e) {
             if (thread == caller) {
                 throw e;
@@ -150,8 +168,12 @@ final class ProcessTable {
         process.executable = file.location().name();
         process.observer =
                 process.side == null
-                        ? kernel.host().executed(Path.of(file.location().real()))
+                        ? kernel.host()
+                                .executed(
+                                        process.name(),
+                                        Path.of(kernel.files().content(file.location())))
                         : process.side;
+        process.credentials = process.credentials.afterExecution();
         process.deleteTimers();
         process.memory.release();
         process.memory = new AddressSpace();
@@ -304,6 +326,11 @@ final class ProcessTable {
                 process.directory = from + process.directory.substring(to.length());
             }
         }
+    }
+
+    /// Those of a process; of the first one if it no longer exists.
+    Credentials credentials(int id) {
+        return processes.getOrDefault(id, first).credentials;
     }
 
     GuestProcess first() {

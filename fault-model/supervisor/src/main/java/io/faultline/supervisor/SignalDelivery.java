@@ -59,6 +59,9 @@ final class SignalDelivery {
         if (number == 0 || process.hasExited()) {
             return;
         }
+        if (number == SIGKILL && process.id == ProcessTable.INIT && signal.sender() != 0) {
+            return; // Only the engine can kill the first process of a container.
+        }
         if (number == SIGKILL) {
             kernel.processes().end(process, SIGKILL);
             return;
@@ -94,7 +97,8 @@ final class SignalDelivery {
         if ((state.caught & bit) != 0) {
             return true;
         }
-        if (((state.ignored | IGNORED_BY_DEFAULT) & bit) != 0) {
+        if (((state.ignored | IGNORED_BY_DEFAULT) & bit) != 0
+                || thread.process.id == ProcessTable.INIT) {
             return false;
         }
         if (number >= Tracee.SIGSTOP && number <= SIGTTOU) {
@@ -145,7 +149,8 @@ final class SignalDelivery {
             return number; // The processor has raised it.
         }
         var signal = take(thread, number);
-        if (signal == null) {
+        if (signal == null
+                || thread.process.id == ProcessTable.INIT && hasDefaultAction(thread, number)) {
             return 0;
         }
         thread.tracee.describeSignal(signal.encode());

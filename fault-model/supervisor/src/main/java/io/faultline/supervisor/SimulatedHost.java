@@ -64,8 +64,9 @@ public interface SimulatedHost {
 
     /// Reports that a process has loaded an executable.
     ///
+    /// @param name its file name
     /// @param file its real path
-    ProcessObserver executed(Path file);
+    ProcessObserver executed(String name, Path file);
 
     /// Whether [#returned] is wanted.
     boolean tracesCalls();

@@ -15,7 +15,6 @@ import io.faultline.supervisor.file.NetworkInterface;
 import io.faultline.supervisor.file.OpenFileDescription;
 import io.faultline.supervisor.file.SocketType;
 import io.faultline.supervisor.file.UnixSocket;
-import io.faultline.supervisor.ptrace.GuestLauncher;
 import io.faultline.supervisor.ptrace.GuestText;
 
 import java.nio.ByteBuffer;
@@ -187,7 +186,7 @@ record SocketOptionCalls(Kernel kernel) {
             case SO_INCOMING_NAPI_ID -> integers(0);
             case SO_PEERCRED ->
                     socket instanceof UnixSocket unix && unix.peerProcess() != 0
-                            ? integers(unix.peerProcess(), GuestLauncher.USER, GuestLauncher.USER)
+                            ? peerCredentials(unix.peerProcess())
                             : integers(0, -1, -1);
             case SO_RCVTIMEO, SO_SNDTIMEO -> {
                 long timeout = socket.timeout(event(option));
@@ -234,5 +233,11 @@ record SocketOptionCalls(Kernel kernel) {
         var bytes = Abi.struct(Integer.BYTES * values.length);
         bytes.asIntBuffer().put(values);
         return bytes.array();
+    }
+
+    /// Those that the peer has now.
+    private byte[] peerCredentials(int process) {
+        var peer = kernel.processes().credentials(process);
+        return integers(process, peer.user().effective(), peer.group().effective());
     }
 }

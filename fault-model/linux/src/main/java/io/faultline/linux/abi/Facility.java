@@ -3,6 +3,7 @@ package io.faultline.linux.abi;
 import static io.faultline.linux.Errno.EINVAL;
 import static io.faultline.linux.Errno.ENOENT;
 import static io.faultline.linux.Errno.EOPNOTSUPP;
+import static io.faultline.linux.Errno.EPERM;
 import static io.faultline.linux.Errno.EPROTONOSUPPORT;
 import static io.faultline.linux.abi.Support.fallback;
 import static io.faultline.linux.abi.Support.optional;
@@ -25,6 +26,13 @@ public enum Facility implements Feature {
     OTHER_NETLINK_REQUESTS(
             optional(EOPNOTSUPP).because("requests for routes, neighbours and the like")),
     OTHER_SHMCTL_COMMANDS(refused(EINVAL).because("commands other than `IPC_RMID` and `IPC_STAT`")),
+    CHANGING_THE_ROOT(refused(EPERM).because("`chroot` by the root user of a container")),
+    DEVICE_NODES(refused(EPERM).because("`mknod` of a device by the root user of a container")),
+    FILE_SYSTEM_IDS(
+            refused(EPERM)
+                    .because(
+                            "`setfsuid` or `setfsgid` to another id by the root user of a"
+                                    + " container")),
     SHARED_PROCESS_STATE(
             refused(EINVAL)
                     .because("`CLONE_FS`, `CLONE_FILES` or `CLONE_SIGHAND` for a new process")),

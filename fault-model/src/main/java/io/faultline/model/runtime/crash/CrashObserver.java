@@ -48,8 +48,8 @@ public final class CrashObserver implements ProcessObserver {
     }
 
     /// @param file the real path of the executable
-    public CrashObserver(Path file, Host host) {
-        this(file.getFileName().toString(), LanguageRuntime.of(file), host);
+    public CrashObserver(String name, Path file, Host host) {
+        this(name, LanguageRuntime.of(name, file), host);
         if (runtime != LanguageRuntime.OTHER) {
             host.ran(new Executables(Set.of(runtime), Set.of()));
         }

@@ -26,9 +26,9 @@ public enum LanguageRuntime {
     /// The sections that Go's linker writes, which `strip` keeps.
     private static final Set<String> GO_SECTIONS = Set.of(".go.buildinfo", ".gopclntab");
 
-    /// @param executable an ELF file, without symbolic links in its path
-    public static LanguageRuntime of(Path executable) {
-        var name = executable.getFileName().toString();
+    /// @param name the file name that guests see, after all symbolic links
+    /// @param executable a real ELF file
+    public static LanguageRuntime of(String name, Path executable) {
         if (NODE_NAME.matcher(name).matches()) {
             return NODE;
         }

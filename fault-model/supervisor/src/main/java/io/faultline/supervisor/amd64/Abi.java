@@ -59,6 +59,7 @@ public final class Abi {
             long links,
             int mode,
             int owner,
+            int group,
             long size,
             long modified,
             long changed,
@@ -72,7 +73,7 @@ public final class Abi {
                 int owner,
                 long size,
                 long modified) {
-            this(device, inode, links, mode, owner, size, modified, modified, modified);
+            this(device, inode, links, mode, owner, owner, size, modified, modified, modified);
         }
 
         public static Stat decode(ByteBuffer stat) {
@@ -93,7 +94,7 @@ public final class Abi {
                     .putLong(links)
                     .putInt(mode)
                     .putInt(owner)
-                    .putInt(owner);
+                    .putInt(group);
             stat.position(48).putLong(size).putLong(PAGE).putLong(Math.ceilDiv(size, BLOCK));
             for (long time : new long[] {accessed, modified, changed}) {
                 stat.putLong(Math.floorDiv(time, SECOND)).putLong(Math.floorMod(time, SECOND));

@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
 
 /// The operations of a [GuestFileSystem] that create, rename and remove directory entries.
 public final class EntryOperations {
-    private static final int OWNER_WRITE_AND_SEARCH = 0xC0;
+    private static final int LINK_PERMISSIONS = 0x1FF;
 
     private final GuestFileSystem system;
     private final RealSystem real;
@@ -45,6 +45,7 @@ public final class EntryOperations {
                                 mode);
         create(
                 location,
+                FileType.DIRECTORY,
                 mode,
                 () ->
                         location.mount() == Mount.DISK
@@ -59,7 +60,8 @@ public final class EntryOperations {
         mounts.forgetLinks();
         create(
                 location,
-                -1,
+                FileType.LINK,
+                LINK_PERMISSIONS,
                 () ->
                         operations.create(
                                 location.real(),
@@ -69,17 +71,60 @@ public final class EntryOperations {
                                                 real.path(HostFileSystem.LINK_PREFIX + target),
                                                 RealSystem.AT_FDCWD,
                                                 real.path(location.real()))));
+        if (files.isContainer()) {
+            system.node(system.realStat(location.real())).linkTarget = target;
+        }
     }
 
-    /// @param mode set afterwards, because the JVM's umask must not matter; negative for none
-    long create(Location location, int mode, LongSupplier operation) {
+    /// @param mode set afterwards, because the JVM's umask must not matter
+    long create(Location location, FileType type, int mode, LongSupplier operation) {
         long result = changeEntries(operation, location);
-        if (mode >= 0) {
-            real.call(SystemCall.FCHMODAT, RealSystem.AT_FDCWD, real.path(location.real()), mode);
+        if (type != FileType.LINK) {
+            int permissions = files.isContainer() ? ContainerFiles.REAL_PERMISSIONS : mode;
+            real.call(
+                    SystemCall.FCHMODAT,
+                    RealSystem.AT_FDCWD,
+                    real.path(location.real()),
+                    permissions | GuestFileSystem.mark(type));
         }
-        files.created(GuestFileSystem.inode(system.realStat(location.real())), system.now());
+        var node =
+                system.own(
+                        files.created(
+                                GuestFileSystem.inode(system.realStat(location.real())),
+                                system.now()),
+                        mode);
+        if (files.isContainer()) {
+            inheritGroup(node, type, directoryOf(location).ownership);
+        }
         events.created(location.real());
         return result;
+    }
+
+    private FileNode directoryOf(Location entry) {
+        return system.node(system.realStat(MountTable.parent(entry.real())));
+    }
+
+    private static void inheritGroup(FileNode node, FileType type, Ownership directory) {
+        if ((directory.permissions() & Ownership.SET_GROUP_ID) != 0) {
+            node.ownership =
+                    new Ownership(
+                            node.ownership.owner(),
+                            directory.group(),
+                            node.ownership.permissions()
+                                    | (type == FileType.DIRECTORY ? Ownership.SET_GROUP_ID : 0));
+        }
+    }
+
+    /// In a sticky directory, only its owner or that of an entry may remove or replace the entry.
+    private void requireRemovable(Location entry) {
+        if (files.isContainer() && system.exists(entry)) {
+            var directory = directoryOf(entry).ownership;
+            ErrnoException.failIf(
+                    (directory.permissions() & Ownership.STICKY) != 0
+                            && !mounts.caller().controls(directory.owner())
+                            && !mounts.caller().controls(system.stat(entry).owner()),
+                    Errno.EPERM);
+        }
     }
 
     public void link(Location from, Location to) {
@@ -114,6 +159,8 @@ public final class EntryOperations {
     /// @param exchanges whether the two entries are swapped
     public void rename(Location from, Location to, boolean exchanges) {
         prepareMove(from, to);
+        requireRemovable(from);
+        requireRemovable(to);
         if (exchanges) {
             mounts.forgetLinks();
         }
@@ -154,7 +201,9 @@ public final class EntryOperations {
 
     public void remove(Location location, boolean isDirectory) {
         ErrnoException.failIf(location.name().equals("/"), Errno.EBUSY);
+        requireRemovable(location);
         files.copy(location.name());
+        mounts.forgetDirectory(location.name());
         if (mounts.linkTarget(location.name()).isPresent()) {
             mounts.forgetLinks();
         }
@@ -180,11 +229,16 @@ public final class EntryOperations {
         for (var entry : entries) {
             GuestFileSystem.requireWritable(entry.mount());
             var directory = system.realStat(MountTable.parent(entry.real()));
+            var node = system.node(directory);
+            ErrnoException.failIf(node.isReadOnly, Errno.EROFS);
             ErrnoException.failIf(
                     FileType.DIRECTORY.isOf(directory)
-                            && (~directory.mode() & OWNER_WRITE_AND_SEARCH) != 0,
+                            && !mounts.caller()
+                                    .mayAccess(
+                                            system.visible(directory, node, entry.mount()),
+                                            Credentials.WRITE | Credentials.EXECUTE),
                     Errno.EACCES);
-            directories.add(system.node(directory));
+            directories.add(node);
         }
         long result = ErrnoException.check(operation.getAsLong());
         directories.forEach(it -> it.touch(system.now()));

@@ -22,6 +22,15 @@ public final class FileNode {
 
     private SortedMap<String, byte[]> attributes;
 
+    /// Null except in a container.
+    Ownership ownership;
+
+    /// Whether it is on a read-only mount of a container.
+    boolean isReadOnly;
+
+    /// For a symbolic link in a container, its target; else null.
+    String linkTarget;
+
     /// A lock on the bytes from `from` up to `to`.
     ///
     /// @param owner a process for a POSIX lock, else a description

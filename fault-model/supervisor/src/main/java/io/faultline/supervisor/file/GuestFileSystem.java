@@ -12,9 +12,9 @@ import io.faultline.supervisor.amd64.SystemCall;
 import io.faultline.supervisor.file.MountTable.Location;
 import io.faultline.supervisor.file.MountTable.Mount;
 import io.faultline.supervisor.ptrace.GuestLauncher;
+import io.faultline.supervisor.ptrace.GuestText;
 import io.faultline.supervisor.ptrace.RealSystem;
 
-import java.io.File;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,21 +29,13 @@ import java.util.function.LongSupplier;
 /// The path-based file operations (open, stat, chmod, listing) of a simulated host's native guests.
 /// They are performed on real files, through the [FileOperations] that Java programs use too.
 public final class GuestFileSystem {
-    private static final int PERMISSIONS = 0xFFF;
+    static final int PERMISSIONS = 0xFFF;
 
     /// The disk model knows no special files. So a Unix socket is an empty regular file with the
     /// sticky bit, and a FIFO has the set-user-ID bit as well.
     private static final int SOCKET_MARK = 0x200;
 
     private static final int FIFO_MARK = 0xA00;
-
-    private static final int OWNER_READ = 0x100;
-    private static final int OWNER_WRITE = 0x80;
-
-    /// `rw-r--r--` and `rwxr-xr-x`, the permissions of all installed files.
-    private static final int INSTALLED_DATA = 0x1A4;
-
-    private static final int INSTALLED_PROGRAM = 0x1ED;
 
     /// The dynamic linker maps its whole cache, whose size would move all libraries. So that size
     /// is rounded up to a multiple of this.
@@ -93,6 +85,31 @@ public final class GuestFileSystem {
 
     public EntryOperations entries() {
         return entries;
+    }
+
+    public AttributeOperations attributes() {
+        return new AttributeOperations(this, files);
+    }
+
+    /// The real file with the content of an executable that has been opened.
+    public String content(Location location) {
+        return files.inImage(location.name()).orElse(location.real());
+    }
+
+    /// As in [io.faultline.supervisor.ptrace.GuestLauncher.Relink].
+    public Optional<Path> relinked(Location executable, Location linker) {
+        return files.relinked(executable.name(), linker.name());
+    }
+
+    /// As `access(2)`.
+    public void requireAccess(Location location, Credentials caller, int wanted) {
+        var stat = stat(location);
+        ErrnoException.failIf(
+                (wanted & Credentials.WRITE) != 0
+                        && (location.mount() == Mount.INSTALLED
+                                || files.isContainer() && handle(location).node().isReadOnly),
+                Errno.EROFS);
+        ErrnoException.failIf(!caller.mayAccess(stat, wanted), Errno.EACCES);
     }
 
     public boolean exists(Location location) {
@@ -153,7 +170,8 @@ public final class GuestFileSystem {
 
     private FileNode node(Abi.Stat stat, Location location) {
         var node = node(stat);
-        if (location.name().equals(InstalledFiles.LOADER_CACHE)) {
+        if (location.mount() == Mount.INSTALLED
+                && location.name().equals(InstalledFiles.LOADER_CACHE)) {
             loaderCache = node;
         }
         return node;
@@ -163,18 +181,30 @@ public final class GuestFileSystem {
     Abi.Stat visible(Abi.Stat stat, FileNode node, Mount mount) {
         boolean isDirectory = FileType.DIRECTORY.isOf(stat);
         boolean isInstalled = mount == Mount.INSTALLED;
-        long links = isInstalled ? 1 : stat.links() - disk.hiddenLinks(inode(stat));
+        long links =
+                isInstalled || mount == Mount.IMAGE
+                        ? 1
+                        : stat.links() - disk.hiddenLinks(inode(stat));
         long size =
-                stat.size()
-                        - (FileType.LINK.isOf(stat) && !isInstalled
-                                ? HostFileSystem.LINK_PREFIX.length()
-                                : 0);
+                node.linkTarget != null
+                        ? GuestText.encode(node.linkTarget).length
+                        : stat.size()
+                                - (FileType.LINK.isOf(stat) && !isInstalled
+                                        ? HostFileSystem.LINK_PREFIX.length()
+                                        : 0);
+        int mode = isInstalled ? installedMode(stat) : mode(stat);
+        int user = isInstalled ? 0 : GuestLauncher.USER;
+        var ownership =
+                node.ownership == null
+                        ? new Ownership(user, user, mode & PERMISSIONS)
+                        : node.ownership;
         return new Abi.Stat(
-                mount.ordinal() + 1,
+                (mount == Mount.IMAGE ? Mount.DISK : mount).ordinal() + 1,
                 node.number(),
                 isDirectory ? 1 : links,
-                isInstalled ? installedMode(stat) : mode(stat),
-                isInstalled ? 0 : GuestLauncher.USER,
+                mode & ~PERMISSIONS | ownership.permissions(),
+                ownership.owner(),
+                ownership.group(),
                 isDirectory
                         ? Abi.PAGE
                         : node == loaderCache
@@ -196,8 +226,8 @@ public final class GuestFileSystem {
                 ? stat.mode()
                 : stat.mode() & ~PERMISSIONS
                         | (OpenFlags.has(stat.mode(), HostFiles.OWNER_EXECUTE)
-                                ? INSTALLED_PROGRAM
-                                : INSTALLED_DATA);
+                                ? Ownership.EXECUTABLE
+                                : Ownership.DATA);
     }
 
     /// The compiled file that stands for a name in `__pycache__`; any other location unchanged.
@@ -205,7 +235,7 @@ public final class GuestFileSystem {
     /// @param executable the guest's name of the program that asks
     public Location withBytecode(Location location, String executable) {
         return PythonBytecode.named(location.name())
-                .filter(_ -> !exists(location))
+                .filter(_ -> !files.isContainer() && !exists(location))
                 .flatMap(it -> compile(it, executable))
                 .map(it -> new Location(location.name(), it.toString(), Mount.INSTALLED))
                 .orElse(location);
@@ -237,7 +267,7 @@ public final class GuestFileSystem {
                 : Optional.empty();
     }
 
-    private static int mark(FileType type) {
+    static int mark(FileType type) {
         return type == FileType.PIPE ? FIFO_MARK : type == FileType.SOCKET ? SOCKET_MARK : 0;
     }
 
@@ -246,7 +276,8 @@ public final class GuestFileSystem {
         ErrnoException.failIf(exists(location), Errno.EEXIST);
         entries.create(
                 location,
-                mode | mark(type),
+                type,
+                mode,
                 () ->
                         operations.create(
                                 location.real(),
@@ -286,6 +317,10 @@ public final class GuestFileSystem {
         if (writes) {
             requireWritable(location.mount());
         }
+        var inImage = files.inImage(location.name()).filter(_ -> !writes);
+        if (inImage.isPresent()) {
+            return openInImage(location, inImage.get(), flags);
+        }
         files.copyFile(location.name());
         int kept =
                 flags
@@ -311,18 +346,22 @@ public final class GuestFileSystem {
                 creates
                         ? entries.create(
                                 location,
+                                FileType.REGULAR,
                                 mode,
                                 () -> operations.create(location.real(), open::getAsLong))
                         : ErrnoException.check(open.getAsLong());
         if (isTemporary) {
-            real.call(SystemCall.FCHMOD, descriptor, mode);
-            files.created(inode(realStat(descriptor)), now());
+            real.call(
+                    SystemCall.FCHMOD,
+                    descriptor,
+                    files.isContainer() ? ContainerFiles.REAL_PERMISSIONS : mode);
+            own(files.created(inode(realStat(descriptor)), now()), mode);
         }
         var stat = realStat(descriptor);
         int errno =
                 creates || isTemporary || location.mount() == Mount.INSTALLED
                         ? 0
-                        : obstacle(stat, flags);
+                        : obstacle(visible(stat, node(stat), location.mount()), node(stat), flags);
         if (errno != 0) {
             real.call(SystemCall.CLOSE, descriptor);
             throw new ErrnoException(errno);
@@ -338,22 +377,53 @@ public final class GuestFileSystem {
         return file;
     }
 
-    /// Why an existing file cannot be opened, although the real kernel has done so; 0 if it can.
-    private static int obstacle(Abi.Stat stat, int flags) {
+    private OpenFile openInImage(Location location, String path, int flags) {
+        var node = files.uncopied(location.name());
+        ErrnoException.failIf(OpenFlags.has(flags, Abi.O_DIRECTORY), Errno.ENOTDIR);
+        ErrnoException.check(-obstacle(stat(location), node, flags));
+        long descriptor =
+                real.checked(
+                        SystemCall.OPENAT,
+                        RealSystem.AT_FDCWD,
+                        real.path(path),
+                        flags & OpenFlags.PATH | OpenFlags.CLOSE_ON_EXEC);
+        descriptors.add(descriptor);
+        var file = new OpenFile(this, descriptor, flags, realStat(descriptor), node, Mount.IMAGE);
+        file.signal(Inotify.IN_OPEN);
+        return file;
+    }
+
+    /// Why an existing file cannot be opened, although the real kernel allows it; 0 if it can.
+    private int obstacle(Abi.Stat visible, FileNode node, int flags) {
         int access = flags & OpenFlags.ACCESS_MODE;
         int needed =
-                (access == OpenFlags.WRITE_ONLY ? 0 : OWNER_READ)
-                        | (access == OpenFlags.READ_ONLY ? 0 : OWNER_WRITE);
+                (access == OpenFlags.WRITE_ONLY ? 0 : Credentials.READ)
+                        | (access == OpenFlags.READ_ONLY ? 0 : Credentials.WRITE);
         if (OpenFlags.has(flags, OpenFlags.PATH)) {
             return 0;
         }
-        if (OpenFlags.has(flags, OpenFlags.CREATE) && FileType.DIRECTORY.isOf(stat)) {
+        if (OpenFlags.has(flags, OpenFlags.CREATE) && FileType.DIRECTORY.isOf(visible)) {
             return Errno.EISDIR;
         }
-        if ((stat.mode() & needed) != needed) {
+        if (node.isReadOnly && access != OpenFlags.READ_ONLY) {
+            return Errno.EROFS;
+        }
+        if (!mounts.caller().mayAccess(visible, needed)) {
             return Errno.EACCES;
         }
-        return special(stat).isPresent() ? Errno.ENXIO : 0;
+        return FileType.SOCKET.isOf(visible) || FileType.PIPE.isOf(visible) ? Errno.ENXIO : 0;
+    }
+
+    /// Gives a new file of a container to the caller.
+    FileNode own(FileNode node, int permissions) {
+        if (files.isContainer()) {
+            node.ownership =
+                    new Ownership(
+                            mounts.caller().user().effective(),
+                            mounts.caller().group().effective(),
+                            permissions);
+        }
+        return node;
     }
 
     /// An unnamed file in memory, as from `memfd_create(2)`.
@@ -366,42 +436,17 @@ public final class GuestFileSystem {
                 descriptor,
                 OpenFlags.READ_WRITE,
                 stat,
-                files.created(inode(stat), now()),
+                own(files.created(inode(stat), now()), Ownership.EXECUTABLE),
                 Mount.MEMORY);
     }
 
     public FileHandle handle(Location location) {
+        if (files.isContainer() && files.uncopied(location.name()) != null) {
+            return new FileHandle(
+                    location.real(), files.uncopied(location.name()), location.mount());
+        }
         files.copyFile(location.name());
         return new FileHandle(location.real(), node(realStat(location.real())), location.mount());
-    }
-
-    public void setPermissions(FileHandle file, int mode) {
-        if ((mode & HostFiles.OWNER_EXECUTE) == 0 && new File(file.path()).isDirectory()) {
-            files.directoryModeSet(mode);
-        }
-        int marked =
-                mode & PERMISSIONS | file.node().special().map(GuestFileSystem::mark).orElse(0);
-        setAttributes(
-                file,
-                () ->
-                        real.checked(
-                                SystemCall.FCHMODAT,
-                                RealSystem.AT_FDCWD,
-                                real.path(file.path()),
-                                marked));
-    }
-
-    /// Makes a change to the times, owner, permissions or extended attributes of a file.
-    public void setAttributes(FileHandle file, Runnable change) {
-        requireWritable(file.mount());
-        operations.setAttributes(
-                file.path(),
-                () -> {
-                    change.run();
-                    return 0;
-                });
-        file.node().touchAttributes(now());
-        signal(file.node(), file.path(), Inotify.IN_ATTRIB);
     }
 
     static void requireWritable(Mount mount) {

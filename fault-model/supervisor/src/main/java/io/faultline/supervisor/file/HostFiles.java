@@ -5,6 +5,7 @@ import io.faultline.linux.HostFileSystem;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /// The file tree of a simulated host that runs native programs; it outlives the host's processes.
@@ -47,6 +49,18 @@ public final class HostFiles {
 
     private final InstalledFiles installed = new InstalledFiles();
     private final PythonBytecode.Compiler compiler;
+
+    /// The files with which a container starts; empty for another host.
+    private Optional<ContainerRoot> image;
+
+    /// Null except in a container.
+    private ContainerFiles container;
+
+    /// The guests' names of the real files outside the root that stand for its files; never
+    /// iterated.
+    private final Map<String, String> names = new HashMap<>();
+
+    private int upgrades;
     private Set<String> templateFiles;
     private boolean mayDenySearch;
     private long lastNumber = 1;
@@ -54,7 +68,12 @@ public final class HostFiles {
     /// @param root the canonical real directory that is the host's `/`
     /// @param memory a real directory for `/dev/shm`, which no disk model covers
     public HostFiles(
-            Path root, Path memory, FileTemplate template, PythonBytecode.Compiler compiler) {
+            Path root,
+            Path memory,
+            FileTemplate template,
+            Optional<ContainerRoot> image,
+            PythonBytecode.Compiler compiler) {
+        this.image = image;
         this.compiler = compiler;
         this.root = root.toString();
         this.memory = memory.toString();
@@ -68,6 +87,7 @@ public final class HostFiles {
         uncopied.clear();
         restored.clear();
         nodes.clear();
+        container = image.map(it -> new ContainerFiles(this, it)).orElse(null);
         var existing = new HashSet<>(Set.of("/"));
         for (var name : template.directories()) {
             if (!makeDirectory(name)) {
@@ -97,6 +117,95 @@ public final class HostFiles {
             }
         }
         return new FileSnapshot(directory, List.copyOf(uncopied.keySet()));
+    }
+
+    /// The files of a container as they are now.
+    ///
+    /// @param contents a new directory for copies of the files that may have changed
+    public ContainerRoot snapshot(Path contents) throws IOException {
+        return container.snapshot(Files.createDirectories(contents));
+    }
+
+    /// Replaces the files of a container by those of another image, except for its volumes.
+    ///
+    /// @param erasure empties the real root
+    public void replaceImage(ContainerRoot next, Runnable erasure) {
+        try {
+            var before = snapshot(Path.of(memory).resolveSibling("upgrade" + ++upgrades));
+            var after = next.copy();
+            before.volumes().forEach(it -> after.mountVolume(it, before));
+            erasure.run();
+            image = Optional.of(next);
+            applyTemplate();
+            container = new ContainerFiles(this, after);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    boolean isContainer() {
+        return container != null;
+    }
+
+    /// Makes the real directory ready for an operation on a name.
+    void reach(String name) {
+        if (container != null) {
+            container.reach(name);
+        }
+    }
+
+    /// The real file of a container's image that stands for a name, until a guest changes it.
+    Optional<String> inImage(String name) {
+        var path =
+                Optional.ofNullable(container)
+                        .filter(_ -> uncopied.containsKey(name))
+                        .map(it -> it.entry(name))
+                        .filter(it -> it.origin() == ContainerRoot.Origin.IMAGE)
+                        .map(ContainerRoot.Entry::source);
+        path.ifPresent(it -> names.put(it, name));
+        return path;
+    }
+
+    /// Where a copy of an image's executable is kept that names the image's dynamic linker.
+    Optional<Path> relinked(String executable, String linker) {
+        var copy =
+                inImage(executable)
+                        .flatMap(one ->
+                                inImage(linker)
+                                        .map(other ->
+                                                Path.of(memory)
+                                                        .resolveSibling("relinked")
+                                                        .resolve(
+                                                                ""
+                                                                        + UUID.nameUUIDFromBytes(
+                                                                                (one + '\0' + other)
+                                                                                        .getBytes(
+                                                                                                StandardCharsets
+                                                                                                        .UTF_8)))));
+        copy.ifPresent(it -> names.put(it.toString(), executable));
+        return copy;
+    }
+
+    /// The guests' name of a real file from [#inImage] or [#relinked].
+    Optional<String> name(String real) {
+        return Optional.ofNullable(names.get(real));
+    }
+
+    void addUncopied(String name, FileNode node) {
+        uncopied.put(name, node);
+    }
+
+    void register(Path real, FileNode node) throws IOException {
+        nodes.put(inode(real), node);
+    }
+
+    private static Disk.Inode inode(Path real) throws IOException {
+        var ids = Files.readAttributes(real, "unix:dev,ino", LinkOption.NOFOLLOW_LINKS);
+        return new Disk.Inode((Long) ids.get("dev"), (Long) ids.get("ino"));
+    }
+
+    FileNode node(Path real) throws IOException {
+        return node(inode(real), HostFileSystem.INITIAL_TIME);
     }
 
     /// Fills an empty root from a snapshot of a host with the same template.
@@ -181,13 +290,24 @@ public final class HostFiles {
         }
     }
 
-    /// Copies the rest of the template, so that the root is complete. Guests cannot tell.
+    /// Copies the rest of the template, so that the root is complete, except for the unchanged
+    /// files of an image. Guests cannot tell.
     public void copyAll() {
-        copy("");
+        if (container != null) {
+            container.reachAll("");
+        }
+        List.copyOf(uncopied.keySet()).stream()
+                .filter(it ->
+                        container == null
+                                || container.entry(it).origin() != ContainerRoot.Origin.IMAGE)
+                .forEach(this::copyFile);
     }
 
     /// Copies a file, or all files below a directory, if they are not copied yet.
     void copy(String name) {
+        if (container != null) {
+            container.reachAll(name);
+        }
         copyFile(name);
         List.copyOf(below(name).keySet()).forEach(this::copyFile);
     }
@@ -198,7 +318,12 @@ public final class HostFiles {
             try {
                 var copy = Files.copy(Path.of(inTemplate(name)), Path.of(root + name));
                 var ids = Files.readAttributes(copy, "unix:dev,ino,mode");
-                Files.setAttribute(copy, "unix:mode", visibleMode(name, (Integer) ids.get("mode")));
+                Files.setAttribute(
+                        copy,
+                        "unix:mode",
+                        container == null
+                                ? visibleMode(name, (Integer) ids.get("mode"))
+                                : ContainerFiles.REAL_PERMISSIONS);
                 restored.remove(name);
                 nodes.put(new Disk.Inode((Long) ids.get("dev"), (Long) ids.get("ino")), node);
             } catch (IOException e) {
@@ -218,6 +343,9 @@ public final class HostFiles {
     }
 
     String inTemplate(String name) {
+        if (container != null) {
+            return container.entry(name).source();
+        }
         var path =
                 (restored.containsKey(name) ? restored.get(name) : template.real(name)).toString();
         installed.addResolved(path);
@@ -232,7 +360,13 @@ public final class HostFiles {
 
     /// @param modified its time, if it is seen for the first time
     FileNode node(Disk.Inode inode, long modified) {
-        return nodes.computeIfAbsent(inode, _ -> new FileNode(++lastNumber, modified));
+        return nodes.computeIfAbsent(
+                inode,
+                _ -> {
+                    var node = new FileNode(++lastNumber, modified);
+                    node.ownership = container == null ? null : Ownership.ROOTS;
+                    return node;
+                });
     }
 
     /// The real file system may have given a new file the number of a deleted one.

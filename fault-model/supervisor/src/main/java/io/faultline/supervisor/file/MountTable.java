@@ -3,6 +3,7 @@ package io.faultline.supervisor.file;
 import io.faultline.linux.Errno;
 import io.faultline.linux.ErrnoException;
 import io.faultline.linux.HostFileSystem;
+import io.faultline.linux.abi.Flag;
 import io.faultline.supervisor.amd64.Abi;
 import io.faultline.supervisor.amd64.SystemCall;
 import io.faultline.supervisor.ptrace.RealSystem;
@@ -16,8 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Resolves a native guest's paths to real files. Besides its own root directory, a simulated host
-/// sees the real machine's programs and libraries, read-only. The real kernel never resolves a
-/// guest's path.
+/// that is no container sees the real machine's programs and libraries, read-only. The real kernel
+/// never resolves a guest's path.
 public final class MountTable {
     private static final String ROOT = "/";
     private static final String SHARED_MEMORY = "/dev/shm";
@@ -54,6 +55,11 @@ public final class MountTable {
 
     private final Map<String, Optional<String>> links = new HashMap<>(); // never iterated
 
+    /// The directories of a container that paths have passed through; never iterated.
+    private final Map<String, FileNode> directories = new HashMap<>();
+
+    private Credentials caller = Credentials.SERVICE;
+
     /// Where a file is.
     public enum Mount {
         /// On the host's simulated disk.
@@ -61,7 +67,10 @@ public final class MountTable {
         /// In `/dev/shm`.
         MEMORY,
         /// On the real machine, read-only.
-        INSTALLED
+        INSTALLED,
+        /// An open file that is read from a container's image. As in an overlay file system, a
+        /// change goes to a copy on the disk.
+        IMAGE
     }
 
     /// @param name absolute, without `.`, `..` and symbolic links
@@ -73,10 +82,23 @@ public final class MountTable {
         this.real = real;
         this.files = files;
         this.bound = files.readOnly();
+        if (files.isContainer()) {
+            node(files.memory()).orElseThrow().ownership = Ownership.SHARED;
+            return;
+        }
         DIRECTORIES.forEach(this::makeDirectories);
         files.makeLink("/var/run", "/run");
         files.makeLink("/var/lock", "/run/lock");
         new Installations(installations).mounts().forEach(this::mount);
+    }
+
+    /// Sets the credentials by which the following operations on the host's files are permitted.
+    public void actAs(Credentials credentials) {
+        caller = credentials;
+    }
+
+    public Credentials caller() {
+        return caller;
     }
 
     private void mount(String name, String directory) {
@@ -111,7 +133,9 @@ public final class MountTable {
         int followed = 0;
         while (!rest.isEmpty()) {
             var component = rest.remove();
-            if (files.mayDenySearch() && !component.isEmpty()) {
+            if (files.isContainer() && !component.isEmpty()) {
+                requireSearchableInContainer(reached);
+            } else if (files.mayDenySearch() && !component.isEmpty()) {
                 requireSearchable(locate(reached));
             }
             if (component.equals("..")) {
@@ -134,19 +158,51 @@ public final class MountTable {
 
     /// The real kernel skips this check for root.
     private void requireSearchable(Location directory) {
-        if (directory.mount != Mount.INSTALLED
-                && real.call(
-                                SystemCall.NEWFSTATAT,
-                                RealSystem.AT_FDCWD,
-                                real.path(directory.real),
-                                real.buffer(),
-                                0)
-                        == 0) {
-            var stat = Abi.Stat.decode(Abi.struct(real.buffered(Abi.STAT_SIZE)));
+        ErrnoException.failIf(
+                directory.mount != Mount.INSTALLED
+                        && stat(directory.real)
+                                .filter(it ->
+                                        FileType.DIRECTORY.isOf(it)
+                                                && (it.mode() & HostFiles.OWNER_EXECUTE) == 0)
+                                .isPresent(),
+                Errno.EACCES);
+    }
+
+    private void requireSearchableInContainer(String name) {
+        if (!caller.capabilities().has(Capabilities.DAC_OVERRIDE)) {
+            var directory =
+                    directories.computeIfAbsent(
+                            name,
+                            _ ->
+                                    stat(locate(name).real)
+                                            .filter(FileType.DIRECTORY::isOf)
+                                            .map(this::node)
+                                            .orElse(null));
             ErrnoException.failIf(
-                    FileType.DIRECTORY.isOf(stat) && (stat.mode() & HostFiles.OWNER_EXECUTE) == 0,
+                    directory != null
+                            && !caller.mayAccess(directory.ownership, true, Credentials.EXECUTE),
                     Errno.EACCES);
         }
+    }
+
+    private Optional<Abi.Stat> stat(String path) {
+        return real.call(
+                                SystemCall.NEWFSTATAT,
+                                RealSystem.AT_FDCWD,
+                                real.path(path),
+                                real.buffer(),
+                                Flag.AT_SYMLINK_NOFOLLOW.bit())
+                        == 0
+                ? Optional.of(Abi.Stat.decode(Abi.struct(real.buffered(Abi.STAT_SIZE))))
+                : Optional.empty();
+    }
+
+    private FileNode node(Abi.Stat stat) {
+        return files.node(GuestFileSystem.inode(stat), HostFileSystem.INITIAL_TIME);
+    }
+
+    private Optional<FileNode> node(String path) {
+        return stat(path).map(this::node);
     }
 
     /// The target of a symbolic link; empty for any other file.
@@ -160,16 +216,25 @@ public final class MountTable {
         }
         var location = locate(name);
         var target = real.readLink(location.real).map(HostFileSystem::target);
+        if (files.isContainer() && target.isPresent()) {
+            return node(location.real).map(it -> it.linkTarget).or(() -> target);
+        }
         return location.mount == Mount.INSTALLED ? target.map(this::name) : target;
     }
 
     /// A symbolic link may have been created, moved or deleted.
     void forgetLinks() {
         links.clear();
+        directories.clear();
+    }
+
+    void forgetDirectory(String name) {
+        directories.remove(name);
     }
 
     Location locate(String name) {
-        if (Installations.isSystem(name)) {
+        files.reach(name);
+        if (!files.isContainer() && Installations.isSystem(name)) {
             return installed(name, name);
         }
         for (var mount : bound.entrySet()) {
@@ -206,7 +271,7 @@ public final class MountTable {
                 return mount.getKey() + path.substring(mount.getValue().length());
             }
         }
-        return path;
+        return files.name(path).orElse(path);
     }
 
     static boolean isBelow(String directory, String name) {

@@ -35,7 +35,7 @@ import java.util.stream.LongStream;
 /// and injects the set-up calls into it. If the JVM dies first, the shell sees the end of its input
 /// and exits.
 public final class GuestLauncher {
-    /// The user and group id that guests see.
+    /// The user and group id that guests see, except in a container.
     public static final int USER = 999;
 
     /// The limit of a guest's stack. Linux places memory mappings by it.
@@ -87,7 +87,9 @@ public final class GuestLauncher {
     ///
     /// @param isPrivate whether its real path must not reach the guest
     /// @param relink if its dynamic linker is not where the real kernel would look for it
-    public record Binary(String path, boolean isPrivate, Optional<Relink> relink) {}
+    /// @param ids the real and effective user, and the real and effective group, of its process
+    public record Binary(
+            String path, boolean isPrivate, Optional<Relink> relink, List<Integer> ids) {}
 
     /// Replaces the name of a dynamic linker in a copy of its executable.
     @FunctionalInterface
@@ -96,7 +98,8 @@ public final class GuestLauncher {
     }
 
     /// @param linker the real path of a dynamic linker
-    public record Relink(String linker, LinkerEditor editor) {}
+    /// @param kept where the edited copy stays for later executions, if neither file can change
+    public record Relink(String linker, LinkerEditor editor, Optional<Path> kept) {}
 
     /// An array of strings in a guest, and the address after it.
     private record Table(long address, long end) {}
@@ -282,7 +285,11 @@ public final class GuestLauncher {
 
     private void execute(Tracee tracee, Binary binary, long arguments, long environment) {
         long result;
-        if (binary.relink.isPresent()) {
+        if (binary.relink.flatMap(Relink::kept).isPresent()) {
+            result =
+                    executePrivate(
+                            tracee, kept(binary.path, binary.relink.get()), arguments, environment);
+        } else if (binary.relink.isPresent()) {
             result = executeCopy(tracee, binary, arguments, environment);
         } else if (binary.isPrivate) {
             result = executePrivate(tracee, binary.path, arguments, environment);
@@ -295,7 +302,7 @@ public final class GuestLauncher {
                             SystemCall.EXECVE, shared.path(binary.path), arguments, environment);
         }
         ErrnoException.check(result);
-        rewriteAuxiliaryVector(tracee);
+        rewriteAuxiliaryVector(tracee, binary.ids);
         shared.mapInto(tracee);
         if (RealMachine.current().trapsCpuid()) { // Each `execve` allows the instruction again.
             require(
@@ -303,6 +310,28 @@ public final class GuestLauncher {
                     tracee.execute(SystemCall.ARCH_PRCTL, RealMachine.ARCH_SET_CPUID, 0));
         }
         tracee.finish(0);
+    }
+
+    private static String kept(String executable, Relink relink) {
+        var copy = relink.kept.orElseThrow();
+        try {
+            if (Files.notExists(copy)) {
+                Files.createDirectories(copy.getParent());
+                copyAndEdit(executable, copy, relink, relink.linker);
+            }
+            return copy.toString();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void copyAndEdit(String executable, Path copy, Relink relink, String linker)
+            throws IOException {
+        Files.copy(Path.of(executable), copy);
+        Files.setPosixFilePermissions(copy, PosixFilePermissions.fromString("rwx------"));
+        try (var channel = FileChannel.open(copy, StandardOpenOption.WRITE)) {
+            relink.editor.replace(channel, linker);
+        }
     }
 
     /// Linux puts the path on the new stack, so a private one is replaced by a descriptor.
@@ -341,19 +370,15 @@ public final class GuestLauncher {
             var copy = directory.resolve("copy");
             var linker = directory.resolve("linker");
             try {
-                Files.copy(Path.of(binary.path), copy);
                 if (binary.relink.isPresent()) {
                     Files.copy(Path.of(binary.relink.get().linker), linker);
-                    Files.setPosixFilePermissions(
-                            copy, PosixFilePermissions.fromString("rwx------"));
-                    try (var channel = FileChannel.open(copy, StandardOpenOption.WRITE)) {
-                        binary.relink
-                                .get()
-                                .editor
-                                .replace(
-                                        channel,
-                                        "/proc/self/fd/" + openIn(tracee, linker.toString()));
-                    }
+                    copyAndEdit(
+                            binary.path,
+                            copy,
+                            binary.relink.get(),
+                            "/proc/self/fd/" + openIn(tracee, linker.toString()));
+                } else {
+                    Files.copy(Path.of(binary.path), copy);
                 }
                 return executePrivate(tracee, copy.toString(), arguments, environment);
             } finally {
@@ -367,7 +392,7 @@ public final class GuestLauncher {
     }
 
     /// Replaces what Linux tells a new program on its stack (`getauxval(3)`).
-    private void rewriteAuxiliaryVector(Tracee tracee) {
+    private void rewriteAuxiliaryVector(Tracee tracee, List<Integer> ids) {
         var memory = tracee.memory();
         long at = tracee.registers().stackPointer();
         at += Long.BYTES * (memory.readLong(at) + 2);
@@ -385,7 +410,7 @@ public final class GuestLauncher {
             } else if (key == AT_RANDOM) {
                 memory.writeLongs(memory.readLong(value), random.getAsLong(), random.getAsLong());
             } else if (key >= AT_UID && key <= AT_EGID) {
-                memory.writeLongs(value, USER);
+                memory.writeLongs(value, Integer.toUnsignedLong(ids.get((int) key - AT_UID)));
             } else if (key == AT_HWCAP || key == AT_HWCAP2) {
                 memory.writeLongs(value, key == AT_HWCAP ? Cpuid.BASIC_FEATURES : 0);
             } else if (key == AT_MINSIGSTKSZ) {

@@ -1,0 +1,79 @@
+package io.faultline.supervisor.file;
+
+import io.faultline.linux.Errno;
+import io.faultline.linux.ErrnoException;
+import io.faultline.supervisor.amd64.SystemCall;
+import io.faultline.supervisor.ptrace.GuestLauncher;
+import io.faultline.supervisor.ptrace.RealSystem;
+
+import java.io.File;
+
+/// The operations of a [GuestFileSystem] that change the attributes of a file.
+public record AttributeOperations(GuestFileSystem system, HostFiles files) {
+    public void setPermissions(FileHandle file, int mode) {
+        var node = file.node();
+        int permissions = mode & GuestFileSystem.PERMISSIONS;
+        if (node.ownership != null) {
+            requireChangeable(file);
+            ErrnoException.failIf(
+                    !system.mounts().caller().controls(node.ownership.owner()), Errno.EPERM);
+            change(file, () -> node.ownership = node.ownership.withPermissions(permissions));
+            return;
+        }
+        if ((mode & HostFiles.OWNER_EXECUTE) == 0 && new File(file.path()).isDirectory()) {
+            files.directoryModeSet(mode);
+        }
+        int marked = permissions | node.special().map(GuestFileSystem::mark).orElse(0);
+        var real = system.real();
+        change(
+                file,
+                () ->
+                        real.checked(
+                                SystemCall.FCHMODAT,
+                                RealSystem.AT_FDCWD,
+                                real.path(file.path()),
+                                marked));
+    }
+
+    /// As `chown(2)`. Outside a container, the one user owns all files that can be changed.
+    public void setOwner(FileHandle file, int owner, int group) {
+        var caller = system.mounts().caller();
+        var node = file.node();
+        var before =
+                node.ownership == null
+                        ? new Ownership(GuestLauncher.USER, GuestLauncher.USER, 0)
+                        : node.ownership;
+        var after =
+                new Ownership(
+                        Credentials.orElse(owner, before.owner()),
+                        Credentials.orElse(group, before.group()),
+                        before.permissions());
+        boolean isPermitted =
+                caller.capabilities().has(Capabilities.CHOWN)
+                        || owner == Credentials.UNCHANGED && group == Credentials.UNCHANGED
+                        || caller.user().effective() == before.owner()
+                                && after.owner() == before.owner()
+                                && (after.group() == before.group() || caller.isIn(after.group()));
+        ErrnoException.failIf(!isPermitted && !node.isReadOnly, Errno.EPERM);
+        change(file, () -> node.ownership = node.ownership == null ? null : after);
+    }
+
+    /// Makes a change to the times, owner, permissions or extended attributes of a file.
+    public void change(FileHandle file, Runnable change) {
+        requireChangeable(file);
+        system.operations()
+                .setAttributes(
+                        file.path(),
+                        () -> {
+                            change.run();
+                            return 0;
+                        });
+        file.node().touchAttributes(system.now());
+        system.signal(file.node(), file.path(), Inotify.IN_ATTRIB);
+    }
+
+    private static void requireChangeable(FileHandle file) {
+        GuestFileSystem.requireWritable(file.mount());
+        ErrnoException.failIf(file.node().isReadOnly, Errno.EROFS);
+    }
+}

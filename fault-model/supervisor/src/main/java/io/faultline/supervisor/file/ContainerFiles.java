@@ -1,0 +1,156 @@
+package io.faultline.supervisor.file;
+
+import io.faultline.supervisor.file.ContainerRoot.Entry;
+import io.faultline.supervisor.file.ContainerRoot.Origin;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+
+/// Lays out a [ContainerRoot] in the real directory of a host, one directory at a time, when a
+/// guest first reaches it. So a run costs nothing for the files of an image that it does not use.
+final class ContainerFiles {
+    /// The real permissions of every file, whatever guests see.
+    static final int REAL_PERMISSIONS = 0x1C0;
+
+    private static final String ROOT = "/";
+
+    /// The inode numbers of initial files lie above those of new ones.
+    private static final long FIRST_NUMBER = 1L << 48;
+
+    private final HostFiles files;
+    private final ContainerRoot initial;
+
+    /// The directories whose entries are only in the index.
+    private final NavigableSet<String> unreached = new TreeSet<>(Set.of(ROOT));
+
+    ContainerFiles(HostFiles files, ContainerRoot initial) {
+        this.files = files;
+        this.initial = initial;
+    }
+
+    /// Creates the entries of a name's ancestors, and of the name itself if it is a directory.
+    void reach(String name) {
+        expand(ROOT);
+        for (int slash = name.indexOf('/', 1); slash > 0; slash = name.indexOf('/', slash + 1)) {
+            expand(name.substring(0, slash));
+        }
+        expand(name);
+    }
+
+    /// Creates all entries below a directory.
+    ///
+    /// @param directory empty for the root
+    void reachAll(String directory) {
+        expand(ROOT);
+        var below = unreached.subSet(directory + '/', directory + (char) ('/' + 1));
+        while (!below.isEmpty()) {
+            expand(below.first());
+        }
+    }
+
+    private void expand(String directory) {
+        if (unreached.remove(directory)) {
+            try {
+                for (var child : initial.children(directory)) {
+                    create(child.getKey(), child.getValue());
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+
+    private void create(String name, Entry entry) throws IOException {
+        // A number that depends only on the name is the same whenever the entry is created.
+        long hash =
+                UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8))
+                        .getLeastSignificantBits();
+        var node = new FileNode(FIRST_NUMBER | hash & FIRST_NUMBER - 1, entry.modified());
+        node.ownership = entry.ownership();
+        node.isReadOnly = entry.origin() == Origin.READ_ONLY;
+        var real = Path.of(files.root() + name);
+        if (entry.type() == FileType.DIRECTORY) {
+            files.makeDirectory(name);
+            unreached.add(name);
+        } else if (entry.type() == FileType.LINK) {
+            files.makeLink(name, entry.source());
+            node.linkTarget = entry.source();
+        } else if (entry.type() == FileType.REGULAR && entry.origin() != Origin.TEXT) {
+            files.addUncopied(name, node);
+            return;
+        } else {
+            Files.writeString(real, entry.source());
+            Files.setAttribute(
+                    real, "unix:mode", REAL_PERMISSIONS | GuestFileSystem.mark(entry.type()));
+            node.setSpecial(entry.type() == FileType.REGULAR ? null : entry.type());
+        }
+        files.register(real, node);
+    }
+
+    /// The entry of a file that is not copied yet.
+    Entry entry(String name) {
+        return initial.entries().get(name);
+    }
+
+    /// The files as they are now.
+    ///
+    /// @param contents a directory for copies of the files that may have changed
+    ContainerRoot snapshot(Path contents) throws IOException {
+        reach(ROOT);
+        var current = new TreeMap<String, Entry>();
+        unreached.forEach(it -> current.putAll(initial.below(it)));
+        files.below("")
+                .forEach((name, node) ->
+                        current.put(
+                                name,
+                                new Entry(
+                                        FileType.REGULAR,
+                                        node.ownership,
+                                        node.modified(),
+                                        entry(name).origin(),
+                                        entry(name).source())));
+        var root = Path.of(files.root());
+        try (var all = Files.walk(root)) {
+            for (var real : all.skip(1).sorted().toList()) {
+                current.put(
+                        ROOT + root.relativize(real),
+                        save(real, contents.resolve("" + current.size())));
+            }
+        }
+        var snapshot = new ContainerRoot(current);
+        initial.volumes().forEach(snapshot::keep);
+        return snapshot;
+    }
+
+    private Entry save(Path real, Path copy) throws IOException {
+        var node = files.node(real);
+        var attributes =
+                Files.readAttributes(real, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+        var type =
+                attributes.isDirectory()
+                        ? FileType.DIRECTORY
+                        : attributes.isSymbolicLink()
+                                ? FileType.LINK
+                                : node.special().orElse(FileType.REGULAR);
+        var source =
+                type == FileType.REGULAR
+                        ? Files.copy(real, copy).toString()
+                        : type == FileType.LINK ? node.linkTarget : "";
+        return new Entry(
+                type,
+                node.ownership,
+                node.modified(),
+                node.isReadOnly ? Origin.READ_ONLY : Origin.COPY,
+                source);
+    }
+}
