@@ -9,6 +9,7 @@ import io.faultline.scenario.format.SettingLocations;
 import io.faultline.scenario.program.ProgramCode;
 import io.faultline.scenario.program.ProgramLaunch;
 import io.faultline.scenario.program.ProgramSettings;
+import io.faultline.scenario.program.StartDateSetting;
 import io.faultline.toolchain.BuildEnvironment;
 import io.faultline.toolchain.Libraries;
 import io.faultline.toolchain.Project;
@@ -66,6 +67,7 @@ final class BuildStage {
         if (resolve(() -> Libraries.of(shared).stream(), places.of("programs.libraries"))) {
             for (var code : programs.code()) {
                 code.allVersions().forEach(this::buildCode);
+                code.allVersions().forEach(it -> prepareImage(it, programs));
                 checkAgents(code, programs.launch(code.name()));
             }
         }
@@ -114,6 +116,14 @@ final class BuildStage {
             first(CODE_KEYS.stream().map(key -> path + "." + key))
                     .ifPresent(place -> code.mistake().ifPresent(it -> problems.add(place, it)));
         }
+    }
+
+    private void prepareImage(ProgramCode code, Programs programs) {
+        var path = "programs." + code.name() + code.version().map(".versions."::concat).orElse("");
+        code.imageMistake(
+                        programs.hosts(code.name()),
+                        programs.startDate().map(StartDateSetting::instant))
+                .ifPresent(it -> problems.add(places.near(path + ".image.name"), it));
     }
 
     private void checkAgents(ProgramCode code, ProgramLaunch launch) {

@@ -2,6 +2,7 @@ package io.faultline.scenario;
 
 import io.faultline.scenario.program.ClassPath;
 import io.faultline.scenario.program.CommandProgram;
+import io.faultline.scenario.program.ImageProgram;
 import io.faultline.scenario.program.OwnCode;
 import io.faultline.scenario.program.ProgramCode;
 import io.faultline.scenario.program.ProgramFiles;
@@ -65,14 +66,15 @@ public record ProgramInput(String role, Path place) {
     }
 
     private static Stream<ProgramInput> ofVersion(ProgramCode code) {
-        if (code.settings().command().isPresent()) {
+        if (code.settings().isCommand()) {
             var role = code.name() + code.version().map(" in version %s"::formatted).orElse("");
-            return new CommandProgram(code.settings())
-                    .inputs()
-                    .map(it ->
-                            new ProgramInput(
-                                    Files.isDirectory(it) ? role + "/" + it.getFileName() : role,
-                                    it));
+            var files =
+                    code.settings().image().isPresent()
+                            ? new ImageProgram(code.settings()).mountedFiles()
+                            : new CommandProgram(code.settings()).inputs();
+            return files.map(it ->
+                    new ProgramInput(
+                            Files.isDirectory(it) ? role + "/" + it.getFileName() : role, it));
         }
         var places = code.givenPlaces();
         var suffix = code.version().map(" of version %s"::formatted).orElse("");

@@ -1,7 +1,9 @@
 package io.faultline.scenario;
 
 import io.faultline.scenario.format.Literal;
+import io.faultline.scenario.program.ImageSettings;
 import io.faultline.scenario.program.ProgramSettings;
+import io.faultline.scenario.service.ServiceKind;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -48,10 +50,21 @@ public final class ReplicaGroups {
 
     /// Two services without replicas are separate installations.
     private static List<?> code(ProgramSettings settings, String name) {
-        if (settings.service().isPresent()) {
+        if (settings.service().isPresent()
+                || settings.image()
+                        .flatMap(ImageSettings::server)
+                        .filter(it -> it != ServiceKind.ETCD)
+                        .isPresent()) {
             return List.of(name);
         }
         var words = settings.command().orElse(List.of()).stream().map(Literal::text).toList();
+        if (settings.image()
+                .isPresent()) { // A web server and its worker often differ only in their arguments.
+            return List.of(
+                    settings.image().get().name(),
+                    settings.entrypoint(),
+                    settings.image().get().server().isPresent() ? List.of() : words);
+        }
         var significant =
                 words.isEmpty() || !isInterpreter(words.getFirst())
                         ? words.stream().limit(1)

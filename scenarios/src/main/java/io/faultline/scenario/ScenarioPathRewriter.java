@@ -8,6 +8,7 @@ import io.faultline.scenario.format.YamlReader;
 import io.faultline.scenario.format.YamlWriter;
 import io.faultline.scenario.program.AgentPaths;
 import io.faultline.scenario.program.ClassPath;
+import io.faultline.scenario.program.ImagePaths;
 import io.faultline.scenario.program.ProgramPaths;
 import io.faultline.toolchain.SourceFile;
 
@@ -74,7 +75,11 @@ public final class ScenarioPathRewriter {
         return new AgentPaths(places).in(settings);
     }
 
-    private static Mapping program(Mapping program, UnaryOperator<String> places) {
+    private static Mapping program(Mapping given, UnaryOperator<String> places) {
+        var program =
+                new ImagePaths((path, _) ->
+                        places.apply(path.replace("$$", "$")).replace("$", "$$"))
+                        .in(given);
         var files =
                 program.get("files").orElse(null) instanceof Mapping own
                         ? program.with("files", changed(own, "folder", places))

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Traces the writes involved in a consistency anomaly, for the failure report: each attempt of the
-/// client's request, and the SQL transactions that mention the written ids.
+/// client's request, and the SQL transactions and Redis commands that mention the written ids.
 final class WriteTrail {
 
     static final String TITLE = "Requests and transactions";
@@ -111,16 +111,16 @@ final class WriteTrail {
         transaction.statements().stream()
                 .filter(it -> it.isError() || mentionsId(it))
                 .forEach(it -> add(it.time(), transaction.host(), from + describe(it)));
-        add(
-                transaction.end(),
-                transaction.host(),
-                from
-                        + switch (transaction.ending()) {
-                            case COMMITTED -> "committed";
-                            case ROLLED_BACK -> "rolled back";
-                            case DISCONNECTED ->
-                                    "the connection ended before the server confirmed a commit";
-                        });
+        Optional<String> ending =
+                switch (transaction.ending()) {
+                    case COMMITTED -> Optional.of("committed");
+                    case ROLLED_BACK -> Optional.of("rolled back");
+                    case DISCONNECTED ->
+                            Optional.of(
+                                    "the connection ended before the server confirmed a commit");
+                    case NONE -> Optional.empty();
+                };
+        ending.ifPresent(it -> add(transaction.end(), transaction.host(), from + it));
     }
 
     private void add(SimTime time, String host, String text) {

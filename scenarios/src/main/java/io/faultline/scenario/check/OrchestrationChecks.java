@@ -10,7 +10,6 @@ import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.service.ServiceKind;
 
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 
 /// Validates what an orchestrator does with programs: their health checks and dependencies, and
@@ -34,7 +33,7 @@ final class OrchestrationChecks extends ScenarioValidator {
     private void checkHealthCheck(Programs programs, String name) {
         var settings = programs.whole(name);
         boolean isNative =
-                settings.command().isPresent()
+                settings.isCommand()
                         || settings.service().flatMap(ServiceKind::nativeServer).isPresent();
         if (!isNative && settings.healthcheck().filter(it -> it.http().isEmpty()).isPresent()) {
             var path = "programs." + name;
@@ -50,6 +49,9 @@ final class OrchestrationChecks extends ScenarioValidator {
 
     private void checkDependencies(Programs programs, String name) {
         for (var dependency : below("programs." + name + ".depends_on")) {
+            if (dependency.path().endsWith(".condition")) {
+                continue;
+            }
             if (programs.hosts(dependency.value()).isEmpty()) {
                 var known = programs.programs().keySet();
                 unknown("program", dependency, Names.listed(known), known);
@@ -67,7 +69,7 @@ final class OrchestrationChecks extends ScenarioValidator {
         return program.equals(to)
                 || seen.add(program)
                         && programs.programs().containsKey(program)
-                        && programs.whole(program).dependsOn().orElse(List.of()).stream()
+                        && programs.whole(program).dependencyNames().stream()
                                 .anyMatch(it -> leadsTo(programs, it, to, seen));
     }
 

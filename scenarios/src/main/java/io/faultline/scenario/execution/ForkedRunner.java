@@ -12,7 +12,6 @@ import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.program.ProgramCode;
-import io.faultline.scenario.program.ServerChoice;
 import io.faultline.scenario.program.TransformedClassFiles;
 import io.faultline.scenario.worker.AbandonedJobException;
 import io.faultline.scenario.worker.JvmCommand;
@@ -61,8 +60,7 @@ final class ForkedRunner implements SimulationRunner {
         return planned.system() instanceof Programs programs
                 && programs.code().stream()
                         .map(ProgramCode::settings)
-                        .allMatch(it ->
-                                it.command().isPresent() || ServerChoice.real(it).isPresent());
+                        .allMatch(it -> it.isNative());
     }
 
     @Override

@@ -17,7 +17,7 @@ import io.faultline.scenario.Phases;
 import io.faultline.scenario.Programs;
 import io.faultline.scenario.format.Literal;
 import io.faultline.scenario.program.CommandProgram;
-import io.faultline.scenario.program.HealthCheckSettings;
+import io.faultline.scenario.program.ImageProgram;
 import io.faultline.scenario.program.ProgramDirectories;
 import io.faultline.scenario.program.ProgramSettings;
 import io.faultline.scenario.program.ServiceProgram;
@@ -74,16 +74,24 @@ record ProgramProcesses(
         var settings = programs.whole(host);
         return new HostPolicies.Policy(
                 settings.cpu().orElse(CpuSettings.FREE),
-                settings.healthcheck().map(HealthCheckSettings::check),
+                ImageProgram.healthCheck(settings),
                 settings.dependsOn().orElse(List.of()).stream()
-                        .flatMap(it -> programs.hosts(it).stream())
-                        .map(NodeId::new)
+                        .flatMap(it ->
+                                programs.hosts(it.program()).stream()
+                                        .map(other ->
+                                                new HostPolicies.Awaited(
+                                                        new NodeId(other), it.awaited())))
                         .toList());
     }
 
     /// Empty for a host that runs a Java program.
     static Optional<NativeLaunch> nativeLaunch(Programs programs, String host) {
         var settings = programs.whole(host);
+        if (settings.image().isPresent()) {
+            return Optional.of(
+                    new ImageProgram(settings)
+                            .launch(host, programs.startDate().map(StartDateSetting::instant)));
+        }
         return settings.command().isPresent()
                 ? Optional.of(new CommandProgram(settings).launch())
                 : ServiceProgram.nativeLaunch(
@@ -93,19 +101,31 @@ record ProgramProcesses(
     /// Creates the host's root directory, unless it runs a Java program.
     Optional<NativeSpec> nativeSpec(String host) {
         var settings = programs.whole(host);
-        boolean isCommand = settings.command().isPresent();
+        boolean isCommand = settings.isCommand();
+        boolean isImage = settings.image().isPresent();
         var versions = new LinkedHashMap<String, NativeLaunch>();
         settings.versionNames().stream()
                 .filter(_ -> isCommand)
-                .forEach(it -> versions.put(it, new CommandProgram(settings.in(it)).launch()));
+                .forEach(it ->
+                        versions.put(
+                                it,
+                                isImage
+                                        ? new ImageProgram(settings.in(it))
+                                                .launch(
+                                                        host,
+                                                        programs.startDate()
+                                                                .map(StartDateSetting::instant))
+                                        : new CommandProgram(settings.in(it)).launch()));
         return nativeLaunch(programs, host)
                 .map(launch ->
                         new NativeSpec(
                                 new NodeId(host),
                                 launch,
-                                isCommand
-                                        ? directories.makeForCommand(host, settings.files())
-                                        : directories.make(host, settings.files()),
+                                isImage
+                                        ? directories.make(host, Optional.empty())
+                                        : isCommand
+                                                ? directories.makeForCommand(host, settings.files())
+                                                : directories.make(host, settings.files()),
                                 starts(settings),
                                 restartAfter(host),
                                 programs.stepTime(),

@@ -49,9 +49,10 @@ record StepPlan(Programs programs, String host, List<String> servers, Duration l
                         .toList();
         var limit = limit(scenario, hosts);
         return settings.command().isPresent()
+                        && settings.image().isEmpty()
                         && settings.starts().isEmpty()
                         && limit.isPositive()
-                        && servers.containsAll(settings.dependsOn().orElse(List.of()))
+                        && servers.containsAll(settings.dependencyNames())
                 ? Optional.of(new StepPlan(programs, hosts.getFirst(), servers, limit))
                 : Optional.empty();
     }

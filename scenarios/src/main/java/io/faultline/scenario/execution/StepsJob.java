@@ -4,13 +4,10 @@ import io.faultline.jdk.Platform;
 import io.faultline.kernel.Trace;
 import io.faultline.model.RecordCopier;
 import io.faultline.model.cluster.NodeId;
-import io.faultline.model.observation.ProgramObserved.AntithesisOutput;
 import io.faultline.model.observation.ProgramObserved.FeatureRefused;
 import io.faultline.model.observation.ProgramObserved.Printed;
-import io.faultline.model.observation.ProgramObserved.UnsupportedFeature;
 import io.faultline.model.runtime.NativeSpec;
 import io.faultline.model.runtime.UnsupportedInSimulation;
-import io.faultline.model.runtime.net.NameService;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.program.OwnCode;
 import io.faultline.scenario.program.ProgramDirectories;
@@ -99,7 +96,7 @@ record StepsJob(String scenario, List<String> places, String entry) implements W
                         .map(it -> forSetup(processes.nativeSpec(it).orElseThrow(), plan))
                         .toList();
         try (var setup = new SetupSimulation(specs)) {
-            boolean isUsable = succeeds(setup, plan) && isSelfContained(setup);
+            boolean isUsable = succeeds(setup, plan) && setup.isSelfContained();
             var stamps = new HashMap<String, String>(); // never in output
             var hosts = new HashMap<String, CachedSteps.Host>(); // never in output
             for (var host : NativeSpec.files(setup.world()).entrySet()) {
@@ -159,13 +156,6 @@ record StepsJob(String scenario, List<String> places, String entry) implements W
         } catch (UnsupportedInSimulation _) {
             return false; // The run reports it.
         }
-    }
-
-    /// Whether the steps have needed no other host, and have done nothing that a check must see.
-    private static boolean isSelfContained(SetupSimulation setup) {
-        return NameService.of(setup.world()).unreached().isEmpty()
-                && !setup.trace().has(UnsupportedFeature.class)
-                && !setup.trace().has(AntithesisOutput.class);
     }
 
     private CachedSteps.Host save(String host, HostFiles files, Stream<Trace.Entry> trace)

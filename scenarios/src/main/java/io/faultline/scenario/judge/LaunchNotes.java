@@ -42,7 +42,7 @@ public record LaunchNotes(Programs programs, Trace trace) {
         }
         var commands =
                 programs.programs().keySet().stream()
-                        .filter(it -> programs.whole(it).command().isPresent())
+                        .filter(it -> programs.whole(it).isCommand())
                         .toList();
         if (programs.preemptEvery().isPresent() && !commands.isEmpty()) {
             notes.add(

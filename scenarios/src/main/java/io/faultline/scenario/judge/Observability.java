@@ -11,6 +11,9 @@ import io.faultline.report.diagnosis.Diagnosis;
 import io.faultline.report.diagnosis.History;
 import io.faultline.scenario.Programs;
 import io.faultline.scenario.format.Literal;
+import io.faultline.scenario.program.ImageLookup;
+import io.faultline.scenario.program.ImageProgram;
+import io.faultline.scenario.program.ImageSettings;
 import io.faultline.scenario.program.ProgramSettings;
 
 import java.util.ArrayList;
@@ -103,7 +106,9 @@ final class Observability {
 
     /// Whether a host runs a command, whose code is not searched for SDK assertions.
     boolean hasCommands() {
-        return programs.hosts().stream().anyMatch(it -> programs.whole(it).command().isPresent());
+        return programs.hosts().stream()
+                .anyMatch(it ->
+                        programs.whole(it).isCommand() && !kinds(it).contains(HostKind.SERVER));
     }
 
     private static boolean isOfJavaOnly(Class<?> event) {
@@ -131,7 +136,7 @@ final class Observability {
     /// A command may run processes of several kinds.
     private Set<HostKind> kinds(String host) {
         var settings = programs.whole(host);
-        if (settings.command().isEmpty()) {
+        if (!settings.isCommand() || settings.image().flatMap(ImageSettings::server).isPresent()) {
             return Set.of(settings.isNative() ? HostKind.SERVER : HostKind.JAVA);
         }
         var ran = executables.getOrDefault(host, Executables.NONE);
@@ -186,10 +191,21 @@ final class Observability {
     private static boolean isOptimised(ProgramSettings settings) {
         var level =
                 Optional.ofNullable(settings.environment().get("PYTHONOPTIMIZE"))
-                        .map(Literal::text);
+                        .map(Literal::text)
+                        .or(() ->
+                                settings.image()
+                                        .map(it ->
+                                                ImageLookup.find(it)
+                                                        .config()
+                                                        .environment()
+                                                        .get("PYTHONOPTIMIZE")));
+        var words =
+                settings.image().isPresent()
+                        ? new ImageProgram(settings).arguments(settings.command())
+                        : settings.command().orElseThrow().stream().map(Literal::text).toList();
         return level.filter(it -> !it.isEmpty() && !"0".equals(it)).isPresent()
-                || settings.command().orElseThrow().stream()
-                        .flatMap(it -> Stream.of(it.text().split(" ")))
+                || words.stream()
+                        .flatMap(it -> Stream.of(it.split(" ")))
                         .anyMatch(Set.of("-O", "-OO")::contains);
     }
 

@@ -102,8 +102,8 @@ public record ProgramCheck(Scenario scenario, Trace trace) {
                                 Answer.INCONCLUSIVE,
                                 programs.lateStart(name, scenario.phases())
                                         .or(() ->
-                                                programs.whole(name)
-                                                        .dependsOn()
+                                                Optional.of(programs.whole(name).dependencyNames())
+                                                        .filter(it -> !it.isEmpty())
                                                         .map(it ->
                                                                 "it still waited for "
                                                                         + String.join(", ", it)

@@ -35,7 +35,7 @@ public final class CommandProgram {
     /// Default environment variables, as in container images. Python would otherwise buffer its
     /// logs, and lose them in a crash. The Antithesis SDKs would discard their assertions. Erlang's
     /// schedulers would busy-wait, with a system call in every round.
-    private static final Map<String, String> DEFAULTS =
+    static final Map<String, String> DEFAULTS =
             Map.of(
                     "LANG",
                     "C.UTF-8",

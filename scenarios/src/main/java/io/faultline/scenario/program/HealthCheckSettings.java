@@ -1,6 +1,7 @@
 package io.faultline.scenario.program;
 
 import io.faultline.model.Backoff;
+import io.faultline.model.RecordCopier;
 import io.faultline.model.Require;
 import io.faultline.model.Setting;
 import io.faultline.model.Shorthand;
@@ -21,8 +22,9 @@ public record HealthCheckSettings(
         @OneOrMore
                 @Setting(
                         "a command that exits with 0 if the program is healthy: a line for the"
-                                + " shell, [CMD, curl, -f, …] or [CMD-SHELL, LINE]; not for Java"
-                                + " programs; default: none")
+                            + " shell, [CMD, curl, -f, …] or [CMD-SHELL, LINE]; [NONE] disables the"
+                            + " check of an image; not for Java programs; default: that of the"
+                            + " image")
                 List<Literal> test,
         @Setting(
                         "a GET request that returns a status from 200 to 399 if the program is"
@@ -55,6 +57,9 @@ public record HealthCheckSettings(
                                 + " a liveness probe; default: it keeps running")
                 Optional<Backoff> restart) {
 
+    static final String EITHER = "a healthcheck must have either test (a command) or http (a path)";
+
+    private static final List<Literal> NONE = List.of(new Literal("NONE"));
     private static final String SHELL = "/bin/sh";
     private static final int HIGHEST_PORT = 65_535;
 
@@ -79,11 +84,10 @@ public record HealthCheckSettings(
 
     public HealthCheckSettings {
         test = List.copyOf(test);
-        if (test.isEmpty() == http.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "a healthcheck must have either test (a command) or http (a path)");
+        if (!test.isEmpty() && http.isPresent()) {
+            throw new IllegalArgumentException(EITHER);
         }
-        if (!test.isEmpty()) {
+        if (!test.isEmpty() && !test.equals(NONE)) {
             command(test);
         }
         Require.positive("interval", interval);
@@ -109,6 +113,26 @@ public record HealthCheckSettings(
                     .toList();
         }
         return List.of(SHELL, "-c", String.join(" ", rest.isEmpty() ? words : rest));
+    }
+
+    /// Whether it says what to check, which a program without an image must.
+    boolean hasProbe() {
+        return http.isPresent() || !test.isEmpty() && !test.equals(NONE);
+    }
+
+    /// The check of a container, which may have no shell; empty if it is disabled.
+    Optional<HealthCheck> checkInContainer() {
+        var words = test.stream().map(Literal::text).toList();
+        return Optional.of(this)
+                .filter(HealthCheckSettings::hasProbe)
+                .map(HealthCheckSettings::check)
+                .map(it ->
+                        words.indexOf("CMD") == 0
+                                ? RecordCopier.in(
+                                        it,
+                                        "probe",
+                                        new HealthCheck.Command(words.subList(1, words.size())))
+                                : it);
     }
 
     public HealthCheck check() {

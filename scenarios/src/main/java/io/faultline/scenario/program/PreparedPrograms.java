@@ -34,8 +34,8 @@ public record PreparedPrograms(Map<String, ProgramSettings> settings) {
         if (code.settings().service().isPresent()) {
             return ServiceProgram.withChosenServer(code.settings());
         }
-        if (code.settings().command().isPresent()) {
-            return code.settings();
+        if (code.settings().isCommand()) {
+            return ImageLookup.pinned(code.settings());
         }
         var versions = new LinkedHashMap<String, ProgramVersion>();
         for (var version : code.settings().versionNames()) {
@@ -48,6 +48,7 @@ public record PreparedPrograms(Map<String, ProgramSettings> settings) {
                             compiled.classPath(),
                             Optional.empty(),
                             Optional.empty(),
+                            Optional.empty(),
                             Optional.empty()));
         }
         return RecordCopier.in(
@@ -58,8 +59,7 @@ public record PreparedPrograms(Map<String, ProgramSettings> settings) {
     public Assertions assertions() {
         return AssertionCalls.in(
                 settings.values().stream()
-                        .filter(program ->
-                                program.service().isEmpty() && program.command().isEmpty())
+                        .filter(program -> program.service().isEmpty() && !program.isCommand())
                         .flatMap(PreparedPrograms::allVersions)
                         .map(it -> ClassPath.of(it.classPath().orElseThrow(), "classPath"))
                         .toList());

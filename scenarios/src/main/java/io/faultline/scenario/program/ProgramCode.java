@@ -9,6 +9,7 @@ import io.faultline.toolchain.SourceFile;
 
 import java.io.File;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -61,7 +62,7 @@ public record ProgramCode(
         return new ProgramCode(
                 name,
                 Optional.of(other),
-                settings.command().isPresent()
+                settings.isCommand()
                         ? settings.in(other)
                         : RecordCopier.in(
                                         settings,
@@ -98,13 +99,19 @@ public record ProgramCode(
                         .or(() -> Libraries.of(shared.libraries(settings)));
     }
 
+    /// Why its container cannot start on some hosts. Fetches its image, and prepares its first
+    /// start.
+    public Optional<String> imageMistake(List<String> hosts, Optional<Instant> startDate) {
+        return settings.image().flatMap(_ -> ImageProgram.mistake(settings, hosts, startDate));
+    }
+
     /// Why its command cannot start, its source file does not compile or its main class is wrong.
     public Optional<String> mistake() {
+        if (settings.service().isPresent() || settings.image().isPresent()) {
+            return Optional.empty();
+        }
         if (settings.command().isPresent()) {
             return new CommandProgram(settings).mistake();
-        }
-        if (settings.service().isPresent()) {
-            return Optional.empty();
         }
         try {
             var compiled = compile();

@@ -83,7 +83,7 @@ public record ProgramPaths(DataFiles inputs) {
     /// A command runs in the directory of the scenario, unless it names or inherits another.
     public static Mapping withDefaultDirectory(Mapping program) {
         return program.get("command")
-                .filter(_ -> program.get("like").isEmpty())
+                .filter(_ -> program.get("like").isEmpty() && program.get("image").isEmpty())
                 .map(it ->
                         program.completed(DIRECTORY, new Scalar(it.place(), ".", Yaml.Type.TEXT)))
                 .orElse(program);
@@ -100,7 +100,11 @@ public record ProgramPaths(DataFiles inputs) {
     }
 
     private Mapping withCode(Mapping program) {
-        return changed(changed(program, CLASS_PATH, this::classPath), PROJECT, this::project);
+        var container =
+                new ImagePaths((path, place) ->
+                        ClassPath.inFull(Path.of(path), folder(place)).toString())
+                        .in(program);
+        return changed(changed(container, CLASS_PATH, this::classPath), PROJECT, this::project);
     }
 
     private Yaml project(Yaml given) {
@@ -164,7 +168,7 @@ public record ProgramPaths(DataFiles inputs) {
     ///
     /// @param common the class path shared by all programs
     private static Mapping named(Mapping program, Optional<Yaml> common) {
-        if (Stream.of(MAIN, PROJECT, "like", "service", "command")
+        if (Stream.of(MAIN, PROJECT, "like", "service", "command", "image")
                         .anyMatch(key -> program.get(key).isPresent())
                 || !(program.get(CLASS_PATH).or(() -> common).orElse(null)
                         instanceof Scalar(var place, var text, var type))) {

@@ -21,8 +21,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The scenario settings of one unmodified program that runs on its own simulated host or hosts: a
-/// Java application, a native Linux command, or a backing service such as PostgreSQL. Specifies the
-/// program's code, arguments, files, environment, replicas and restart policy.
+/// Java application, a native Linux command, a container image, or a backing service such as
+/// PostgreSQL. Specifies the program's code, arguments, files, environment, replicas and restart
+/// policy.
 public record ProgramSettings(
         @Setting(
                         "another program from which this one inherits the settings that it does not"
@@ -113,9 +114,35 @@ public record ProgramSettings(
                 Optional<HealthCheckSettings> healthcheck,
         @Key("depends_on")
                 @Setting(
-                        "the programs that must be healthy, or without a healthcheck have started,"
-                            + " before it first starts; not inherited through like; default: none")
-                Optional<List<String>> dependsOn) {
+                        "the programs that must have started, be healthy or have completed before"
+                                + " it first starts; not inherited through like; default: none")
+                Optional<List<Dependency>> dependsOn,
+        @Setting(
+                        "a container image to run instead of a main class; command then replaces"
+                                + " its CMD; default: none")
+                Optional<ImageSettings> image,
+        @Setting("replaces the ENTRYPOINT of the image, and clears its CMD; default: the image's")
+                Optional<List<Literal>> entrypoint,
+        @Setting(
+                        "the user of the container, as NAME, UID, or either with :GROUP; default:"
+                                + " the image's")
+                Optional<Literal> user,
+        @Key("working_dir") @Setting("the working directory in the container; default: the image's")
+                Optional<String> workingDir,
+        @Key("stop_signal")
+                @Setting(
+                        "the signal that stops the container gracefully; default: the image's, or"
+                                + " SIGTERM")
+                Optional<Literal> stopSignal,
+        @Setting(
+                        "whether the container has an init process, so that its program is not"
+                                + " process 1; default: false")
+                Optional<Boolean> init,
+        @Setting(
+                        "the container's bind mounts and volumes, each as ./SOURCE:/TARGET,"
+                            + " NAME:/TARGET or /TARGET, optionally followed by :ro; every host has"
+                            + " its own copy; default: the image's volumes")
+                Optional<List<String>> volumes) {
 
     /// The largest number of replicas.
     static final int MAX_REPLICAS = 250;
@@ -141,9 +168,21 @@ public record ProgramSettings(
         arguments = List.copyOf(arguments);
         properties = Collections.unmodifiableMap(new LinkedHashMap<>(properties));
         environment = Collections.unmodifiableMap(new LinkedHashMap<>(environment));
-        if (command.isPresent()) {
+        entrypoint = entrypoint.map(List::copyOf);
+        volumes = volumes.map(List::copyOf);
+        volumes.ifPresent(all -> all.forEach(Volume::parse));
+        stopSignal.map(Literal::text).ifPresent(StopSignal::number);
+        if (like.isEmpty()) {
+            checkContainer(
+                    image.isPresent(),
+                    directory,
+                    workingDir,
+                    Stream.of(entrypoint, user, workingDir, stopSignal, init, volumes)
+                            .anyMatch(Optional::isPresent));
+        }
+        if (command.isPresent() || image.isPresent()) {
             checkCommand(
-                    command.get(),
+                    command.filter(_ -> image.isEmpty()),
                     !arguments.isEmpty()
                             || !properties.isEmpty()
                             || Stream.of(
@@ -163,9 +202,17 @@ public record ProgramSettings(
         }
         if (like.isEmpty()) {
             checkKind(
-                    command.isPresent(),
+                    command.isPresent() || image.isPresent(),
                     before.orElse(List.of()),
                     versions.orElse(Map.of()).values());
+        }
+        if (like.isEmpty()
+                && versions.orElse(Map.of()).values().stream()
+                        .anyMatch(it ->
+                                (image.isPresent() ? it.directory() : it.image()).isPresent())) {
+            throw new IllegalArgumentException(
+                    "only the versions of an image can have 'image', and they cannot have"
+                            + " 'directory'");
         }
         if (service.isPresent()) {
             if (Stream.of(main, project, classPath, libraries, versions, before)
@@ -196,19 +243,46 @@ public record ProgramSettings(
                     "'server' applies only to a service; remove it, or add one, as in service:"
                             + " postgres");
         }
-        if (Stream.of(main, project, like, service, command).allMatch(Optional::isEmpty)) {
+        if (Stream.of(main, project, like, service, command, image).allMatch(Optional::isEmpty)) {
             throw new IllegalArgumentException(
-                    "a program must have service, command, project (a Maven or Gradle directory),"
-                            + " main (a fully qualified class name), like (another program), or a"
-                            + " single jar with a Main-Class as its classPath");
+                    "a program must have service, image, command, project (a Maven or Gradle"
+                            + " directory), main (a fully qualified class name), like (another"
+                            + " program), or a single jar with a Main-Class as its classPath");
+        }
+        if (image.isEmpty()
+                && like.isEmpty()
+                && healthcheck.filter(it -> !it.hasProbe()).isPresent()) {
+            throw new IllegalArgumentException(HealthCheckSettings.EITHER);
         }
         if (restartAfter.filter(Duration::isNegative).isPresent()) {
             throw new IllegalArgumentException("restartAfter must not be negative");
         }
     }
 
-    private static void checkCommand(List<Literal> words, boolean hasJavaSettings) {
-        if (words.isEmpty() || words.getFirst().text().isBlank()) {
+    private static void checkContainer(
+            boolean hasImage,
+            Optional<String> directory,
+            Optional<String> workingDir,
+            boolean hasContainerSettings) {
+        if (!hasImage && hasContainerSettings) {
+            throw new IllegalArgumentException(
+                    "entrypoint, user, working_dir, stop_signal, init and volumes apply only to an"
+                            + " image; remove them, or add image");
+        }
+        if (hasImage && directory.isPresent()) {
+            throw new IllegalArgumentException(
+                    "'directory' does not apply to an image; mount it, as in volumes:"
+                            + " [./src:/app]");
+        }
+        if (workingDir.filter(it -> !it.startsWith("/")).isPresent()) {
+            throw new IllegalArgumentException(
+                    "working_dir must be an absolute path; got '%s'".formatted(workingDir.get()));
+        }
+    }
+
+    /// @param words empty for an image, which may have its own
+    private static void checkCommand(Optional<List<Literal>> words, boolean hasJavaSettings) {
+        if (words.filter(it -> it.isEmpty() || it.getFirst().text().isBlank()).isPresent()) {
             throw new IllegalArgumentException(
                     "command must name a program, as in [python3, app.py]");
         }
@@ -265,6 +339,13 @@ public record ProgramSettings(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -277,9 +358,19 @@ public record ProgramSettings(
         return IntStream.rangeClosed(1, replicas).mapToObj(number -> name + number).toList();
     }
 
+    /// Whether the program is a command or an image.
+    public boolean isCommand() {
+        return command.isPresent() || image.isPresent();
+    }
+
+    /// The programs and hosts that it waits for.
+    public List<String> dependencyNames() {
+        return dependsOn.orElse(List.of()).stream().map(Dependency::program).toList();
+    }
+
     /// Whether the program is a native Linux executable instead of a main class.
     public boolean isNative() {
-        return command.isPresent() || ServerChoice.real(this).isPresent();
+        return isCommand() || ServerChoice.real(this).isPresent();
     }
 
     /// Whether the program has a class path or project instead of the shared class path.
@@ -303,6 +394,8 @@ public record ProgramSettings(
                 other.command().or(this::command),
                 "directory",
                 other.directory().or(this::directory),
+                "image",
+                other.image().or(this::image),
                 "libraries",
                 other.libraries().or(this::libraries),
                 "versions",
@@ -342,7 +435,14 @@ public record ProgramSettings(
                 nativeLibraries.or(other::nativeLibraries),
                 cpu.or(other::cpu),
                 healthcheck.or(other::healthcheck),
-                dependsOn);
+                dependsOn,
+                image.or(other::image),
+                entrypoint.or(other::entrypoint),
+                user.or(other::user),
+                workingDir.or(other::workingDir),
+                stopSignal.or(other::stopSignal),
+                init.or(other::init),
+                volumes.or(other::volumes));
     }
 
     private static <V> Map<String, V> with(Map<String, V> some, Map<String, V> more) {

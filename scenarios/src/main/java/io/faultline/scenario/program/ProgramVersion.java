@@ -23,7 +23,9 @@ public record ProgramVersion(
         @Setting(
                         "the directory of the command, whose files replace those of the program's"
                                 + " directory; default: the program's")
-                Optional<String> directory) {
+                Optional<String> directory,
+        @Setting("the image; only the files in volumes are kept; default: the program's")
+                Optional<ImageSettings> image) {
 
     public ProgramVersion {
         libraries = libraries.map(List::copyOf);
@@ -35,6 +37,6 @@ public record ProgramVersion(
     }
 
     boolean isCommand() {
-        return command.isPresent() || directory.isPresent();
+        return command.isPresent() || directory.isPresent() || image.isPresent();
     }
 }

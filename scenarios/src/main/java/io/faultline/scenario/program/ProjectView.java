@@ -58,6 +58,26 @@ final class ProjectView {
         return template;
     }
 
+    /// The files with installed packages among them, named from the directory, for a bind mount.
+    ///
+    /// @throws IllegalArgumentException if the directory cannot be read, or has too many files
+    FileTemplate everyFile() {
+        try {
+            return FileTemplate.of(
+                    directory,
+                    "",
+                    it ->
+                            access(it) == FileTemplate.Access.HIDDEN
+                                    ? FileTemplate.Access.HIDDEN
+                                    : FileTemplate.Access.PRIVATE);
+        } catch (UncheckedIOException e) {
+            throw new IllegalArgumentException(
+                    "%s cannot be read; replace its bind mount by a named volume"
+                            .formatted(e.getCause().getMessage()),
+                    e);
+        }
+    }
+
     /// The real paths of the Python virtual environments in the directory.
     List<Path> pythonEnvironments() {
         return template().readOnly().stream()
@@ -83,11 +103,11 @@ final class ProjectView {
     private FileTemplate.Access access(Path entry) {
         if (++seen > MAX_FILES) {
             throw new IllegalArgumentException(
-                    "%s has more than %s files; set 'directory' to one with only the program's files"
+                    "%s has more than %s files; set 'directory', or the source of the volume, to one with only the program's files"
                             .formatted(directory, MAX_FILES));
         }
         if (!Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
-            return UnwatchedFiles.isScenario(entry)
+            return UnwatchedFiles.isScenario(entry) || entry.endsWith(ImageSettings.LOCK_FILE)
                     ? FileTemplate.Access.HIDDEN
                     : FileTemplate.Access.PRIVATE;
         }

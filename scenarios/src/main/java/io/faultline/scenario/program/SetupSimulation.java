@@ -9,16 +9,23 @@ import io.faultline.model.Protocol;
 import io.faultline.model.World;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.cluster.Topology;
+import io.faultline.model.observation.ProgramObserved.AntithesisOutput;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
+import io.faultline.model.observation.ProgramObserved.UnsupportedFeature;
+import io.faultline.model.runtime.HostPolicies;
 import io.faultline.model.runtime.NativeSpec;
 import io.faultline.model.runtime.UnsupportedInSimulation;
+import io.faultline.model.runtime.net.NameService;
 import io.faultline.scenario.format.Binder;
 import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.YamlReader;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /// A simulation of native programs without faults, with a fixed seed, whose purpose is the files
 /// that they write. It must run in a worker JVM, so that these do not depend on the user.
@@ -27,11 +34,17 @@ public final class SetupSimulation implements AutoCloseable {
     /// How long a server may take to stop, which is more than its stop timeout.
     private static final Duration SHUTDOWN = Duration.ofSeconds(30);
 
+    private static final int SIGNALLED = 128;
+
     private final Simulation simulation = new Simulation(0);
     private World world;
 
     /// @param hosts each runs on the node of its name
     public SetupSimulation(List<NativeSpec> hosts) {
+        this(hosts, new HostPolicies(Map.of()));
+    }
+
+    SetupSimulation(List<NativeSpec> hosts, HostPolicies policies) {
         var names = hosts.stream().map(it -> '"' + it.node().name() + '"').toList();
         simulation.within(() -> {
             var topology = defaults(Topology.class, "{ partitions: 0, names: " + names + " }");
@@ -42,7 +55,11 @@ public final class SetupSimulation implements AutoCloseable {
                                     defaults(Protocol.class, "{}"),
                                     Optional.empty(),
                                     false),
-                            hosts.stream().<Part>map(it -> it.named(it.node().name())).toList());
+                            Stream.concat(
+                                            Stream.of(policies),
+                                            hosts.stream()
+                                                    .<Part>map(it -> it.named(it.node().name())))
+                                    .toList());
             world.start();
         });
         simulation.listen(entry -> {
@@ -84,6 +101,30 @@ public final class SetupSimulation implements AutoCloseable {
     public boolean stop(NodeId host) {
         simulation.within(() -> world.node(host).leave(() -> {}));
         return awaitSuccess(host, SHUTDOWN);
+    }
+
+    /// Stops a container.
+    ///
+    /// @return whether its program has ended because of the stop signal, before it was killed
+    boolean stopCleanly(NodeId host, int signal) {
+        return stop(host)
+                || trace().all(ProgramExited.class).anyMatch(it -> it.code() == SIGNALLED + signal);
+    }
+
+    Set<Integer> listening(NodeId host) {
+        return NameService.of(world).stack(world.node(host)).listening();
+    }
+
+    /// Whether a program has asked for a host that is not part of this simulation.
+    boolean hasMissedHost() {
+        return !NameService.of(world).unreached().isEmpty();
+    }
+
+    /// Whether the programs have needed no other host, and have done nothing that a check must see.
+    public boolean isSelfContained() {
+        return !hasMissedHost()
+                && !trace().has(UnsupportedFeature.class)
+                && !trace().has(AntithesisOutput.class);
     }
 
     public Trace trace() {

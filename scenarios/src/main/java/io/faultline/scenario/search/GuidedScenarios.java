@@ -100,7 +100,7 @@ public final class GuidedScenarios {
                     .forEach(paths::add);
         }
         for (var code : scenario.system().code()) {
-            if (code.settings().service().isEmpty() && code.settings().command().isEmpty()) {
+            if (code.settings().service().isEmpty() && !code.settings().isCommand()) {
                 code.allVersions().flatMap(ProgramCode::sourceFiles).forEach(paths::add);
             }
             code.settings()

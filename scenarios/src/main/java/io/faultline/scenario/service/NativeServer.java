@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -234,5 +235,10 @@ public abstract class NativeServer {
         words.addAll(List.of(leading));
         settings.forEach((name, value) -> words.add("--" + name + "=" + value));
         return words;
+    }
+
+    /// The name of the host with an address.
+    static String name(Sockets network, int address) {
+        return Objects.requireNonNullElse(network.name(address), Address.text(address));
     }
 }

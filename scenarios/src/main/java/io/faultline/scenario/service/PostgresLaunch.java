@@ -1,6 +1,5 @@
 package io.faultline.scenario.service;
 
-import io.faultline.linux.Address;
 import io.faultline.linux.Sockets;
 import io.faultline.linux.TcpCalls;
 import io.faultline.model.fault.RoleRule;
@@ -11,7 +10,6 @@ import io.faultline.report.text.ShellWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /// Configures, initialises (`initdb`) and starts a real PostgreSQL server on a simulated host. With
@@ -178,9 +176,5 @@ final class PostgresLaunch extends NativeServer {
                         name(network, socket.remote().host()),
                         socket.remote().port(),
                         log::add));
-    }
-
-    private static String name(Sockets network, int address) {
-        return Objects.requireNonNullElse(network.name(address), Address.text(address));
     }
 }

@@ -1,6 +1,9 @@
 package io.faultline.scenario.service;
 
+import io.faultline.linux.Sockets;
+import io.faultline.linux.TcpCalls;
 import io.faultline.model.fault.RoleRule;
+import io.faultline.model.history.RequestLog;
 import io.faultline.report.program.HostLine.Origin;
 import io.faultline.report.text.ShellWords;
 
@@ -118,5 +121,14 @@ final class RedisLaunch extends NativeServer {
         return Stream.of("requirepass", "user", "aclfile").anyMatch(settings::containsKey)
                 ? LoginInterceptor.UNCHANGED
                 : new RedisLogin();
+    }
+
+    @Override
+    TcpCalls tapped(TcpCalls socket, Sockets network, RequestLog log) {
+        return new RedisTap(
+                socket,
+                name(network, network.address()),
+                name(network, socket.remote().host()),
+                log::add);
     }
 }

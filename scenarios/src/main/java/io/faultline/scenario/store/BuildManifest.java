@@ -7,7 +7,10 @@ import io.faultline.scenario.ProgramInput;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.campaign.DamagedResults;
 import io.faultline.scenario.campaign.Fields;
+import io.faultline.scenario.program.ImageLookup;
+import io.faultline.scenario.program.ProgramCode;
 import io.faultline.toolchain.FileHashes;
+import io.faultline.toolchain.image.ImageStore;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -58,12 +61,43 @@ public record BuildManifest(List<Entry> files) {
 
     /// Hashes the current inputs of some scenarios.
     public static BuildManifest of(Stream<Scenario> scenarios) {
-        return new BuildManifest(
-                scenarios
-                        .flatMap(ProgramInput::of)
-                        .distinct()
-                        .flatMap(BuildManifest::entries)
-                        .toList());
+        var all = scenarios.toList();
+        var files =
+                all.stream().flatMap(ProgramInput::of).distinct().flatMap(BuildManifest::entries);
+        var images =
+                all.stream()
+                        .flatMap(it -> it.system().code().stream())
+                        .flatMap(ProgramCode::allVersions)
+                        .flatMap(it -> image(it).stream())
+                        .distinct();
+        return new BuildManifest(Stream.concat(files, images).toList());
+    }
+
+    /// An image is identified by its ID, which covers its configuration and its layers.
+    private static Optional<Entry> image(ProgramCode code) {
+        return code.settings()
+                .image()
+                .map(settings -> {
+                    var image = ImageLookup.find(settings);
+                    var name = settings.name();
+                    return new Entry(
+                            "image of "
+                                    + code.name()
+                                    + code.version().map(" in version %s"::formatted).orElse(""),
+                            ImageStore.isPath(name)
+                                    ? shown(Path.of(name))
+                                    : name
+                                            + image.digest()
+                                                    .filter(it -> !name.endsWith(it))
+                                                    .map("@"::concat)
+                                                    .orElse(""),
+                            image.id().substring(image.id().indexOf(':') + 1));
+                });
+    }
+
+    private static String shown(Path file) {
+        var here = Path.of("").toAbsolutePath();
+        return (file.startsWith(here) ? here.relativize(file) : file).toString();
     }
 
     private static Stream<Entry> entries(ProgramInput input) {
@@ -74,11 +108,7 @@ public record BuildManifest(List<Entry> files) {
     }
 
     private static Entry entry(ProgramInput input, Path root, Path file) {
-        var here = Path.of("").toAbsolutePath();
-        return new Entry(
-                input.role() + "/" + root.relativize(file),
-                (file.startsWith(here) ? here.relativize(file) : file).toString(),
-                hash(file));
+        return new Entry(input.role() + "/" + root.relativize(file), shown(file), hash(file));
     }
 
     /// A directory of a project may contain its repository and Faultline's own results, which

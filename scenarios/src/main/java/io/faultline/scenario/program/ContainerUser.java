@@ -1,0 +1,96 @@
+package io.faultline.scenario.program;
+
+import io.faultline.supervisor.file.ContainerRoot;
+import io.faultline.supervisor.file.ContainerRoot.Entry;
+import io.faultline.supervisor.file.ContainerRoot.Origin;
+import io.faultline.supervisor.file.Credentials;
+import io.faultline.supervisor.file.FileType;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The account under which a container starts, looked up in its `/etc/passwd` and `/etc/group` as
+/// runc does.
+record ContainerUser(int id, int group, List<Integer> groups, String home) {
+    /// The fields of `passwd(5)` and `group(5)`.
+    private static final int ID = 2;
+
+    private static final int GROUP = 3;
+    private static final int MEMBERS = 3;
+    private static final int HOME = 5;
+
+    /// @param text as `USER` or `USER:GROUP`, each a name or a number; empty for root
+    /// @throws IllegalArgumentException if the container has no such name
+    static ContainerUser of(String text, ContainerRoot root) {
+        var parts = text.split(":", 2);
+        var user = parts[0].isEmpty() ? "0" : parts[0];
+        var account = find(table(root, "/etc/passwd", HOME), user);
+        var groups = table(root, "/etc/group", MEMBERS);
+        int id = number(account.map(it -> it.get(ID)).orElse(user), "user", "/etc/passwd");
+        boolean namesGroup = parts.length > 1 && !parts[1].isEmpty();
+        var groupText =
+                namesGroup
+                        ? find(groups, parts[1]).map(it -> it.get(ID)).orElse(parts[1])
+                        : account.map(it -> it.get(GROUP)).orElse("0");
+        int group = number(groupText, "group", "/etc/group");
+        var others =
+                account.filter(_ -> !namesGroup).stream()
+                        .flatMap(own ->
+                                groups.stream()
+                                        .filter(it ->
+                                                List.of(it.get(MEMBERS).split(","))
+                                                        .contains(own.getFirst())))
+                        .map(it -> number(it.get(ID), "group", "/etc/group"));
+        return new ContainerUser(
+                id,
+                group,
+                Stream.concat(Stream.of(group), others).distinct().sorted().toList(),
+                account.map(it -> it.get(HOME)).orElse("/"));
+    }
+
+    private static Optional<List<String>> find(List<List<String>> table, String key) {
+        return table.stream()
+                .filter(it -> it.getFirst().equals(key) || it.get(ID).equals(key))
+                .findFirst();
+    }
+
+    private static int number(String text, String kind, String file) {
+        try {
+            return Integer.parseUnsignedInt(text);
+        } catch (NumberFormatException e) {
+            throw new IllegalArgumentException(
+                    "the image's %s has no %s '%s'; set 'user' to a name in it, or to a number"
+                            .formatted(file, kind, text),
+                    e);
+        }
+    }
+
+    private static List<List<String>> table(ContainerRoot root, String name, int lastField) {
+        return root.find(name).filter(it -> it.type() == FileType.REGULAR).stream()
+                .flatMap(it -> text(it).lines())
+                .map(it -> List.of(it.strip().split(":", -1)))
+                .filter(it -> it.size() > lastField)
+                .toList();
+    }
+
+    private static String text(Entry file) {
+        try {
+            return file.origin() == Origin.TEXT
+                    ? file.source()
+                    : new String(
+                            Files.readAllBytes(Path.of(file.source())), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    Credentials credentials() {
+        return Credentials.inContainer(id, group, groups);
+    }
+}

@@ -1,0 +1,42 @@
+package io.faultline.scenario.program;
+
+import io.faultline.model.Setting;
+import io.faultline.model.Shorthand;
+import io.faultline.model.runtime.HostPolicies;
+
+import java.util.Map;
+import java.util.Optional;
+
+/// An entry of `depends_on`: a program, and what another waits for before it first starts.
+@Shorthand("program")
+public record Dependency(
+        @Setting("a program or host") String program,
+        @Setting(
+                        "service_started, service_healthy or service_completed_successfully;"
+                                + " default: service_healthy if it has a health check, else"
+                                + " service_started")
+                Optional<String> condition) {
+
+    private static final Map<String, HostPolicies.Condition> CONDITIONS =
+            Map.of(
+                    "service_started", HostPolicies.Condition.STARTED,
+                    "service_healthy", HostPolicies.Condition.HEALTHY,
+                    "service_completed_successfully", HostPolicies.Condition.COMPLETED);
+
+    public Dependency {
+        if (condition.filter(it -> !CONDITIONS.containsKey(it)).isPresent()) {
+            throw new IllegalArgumentException(
+                    "condition must be service_started, service_healthy or service_completed_successfully; got '%s'"
+                            .formatted(condition.get()));
+        }
+    }
+
+    public HostPolicies.Condition awaited() {
+        return condition.map(CONDITIONS::get).orElse(HostPolicies.Condition.HEALTHY);
+    }
+
+    /// Whether the scenario says that the program has a health check.
+    public boolean requiresHealthCheck() {
+        return condition.isPresent() && awaited() == HostPolicies.Condition.HEALTHY;
+    }
+}

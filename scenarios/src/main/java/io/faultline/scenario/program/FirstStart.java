@@ -1,0 +1,198 @@
+package io.faultline.scenario.program;
+
+import io.faultline.jdk.Platform;
+import io.faultline.kernel.Simulation;
+import io.faultline.model.RecordCopier;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.observation.ProgramObserved.ProgramExited;
+import io.faultline.model.observation.ProgramObserved.ProgramHealthy;
+import io.faultline.model.runtime.HostPolicies;
+import io.faultline.model.runtime.NativeLaunch;
+import io.faultline.model.runtime.NativeSpec;
+import io.faultline.model.runtime.UnsupportedInSimulation;
+import io.faultline.model.runtime.cpu.CpuSettings;
+import io.faultline.scenario.worker.JvmCommand;
+import io.faultline.scenario.worker.SimulationHandle;
+import io.faultline.scenario.worker.WorkerJob;
+import io.faultline.scenario.worker.WorkerJvmPool;
+import io.faultline.supervisor.Supervisor;
+import io.faultline.supervisor.file.ContainerRoot;
+import io.faultline.supervisor.file.ContainerRoot.Origin;
+import io.faultline.supervisor.file.FileType;
+import io.faultline.supervisor.ptrace.RealMachine;
+import io.faultline.toolchain.BundledClasses;
+import io.faultline.toolchain.CacheEntry;
+import io.faultline.toolchain.FileStamp;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/// Runs the first start of a container that keeps state, such as a database server, in a simulation
+/// of its own, and caches the files that a clean stop leaves. So every run begins with a set-up
+/// that is finished and durable, and no seed pays for it.
+///
+/// @param settings with a pinned image
+record FirstStart(ProgramSettings settings, String host, Optional<Instant> startDate) {
+    private static final String KIND = "first-start";
+    private static final int KEPT = 20;
+
+    /// The start is over once the container has been healthy and has listened on the same ports for
+    /// this long.
+    private static final Duration STABLE = Duration.ofSeconds(10);
+
+    private static final Duration LIMIT = Duration.ofMinutes(5);
+
+    /// What this JVM has read, by key; never iterated.
+    private static final Map<String, Optional<RootChanges>> KNOWN = new ConcurrentHashMap<>();
+
+    /// The files after the first start; the initial ones if a start in isolation cannot stand for
+    /// it.
+    ///
+    /// @param name of the image, for messages
+    ContainerRoot files(NativeLaunch fresh, String name) {
+        var initial = fresh.first().container().orElseThrow().root();
+        var key = key(fresh, initial);
+        if (!KNOWN.containsKey(key) || KNOWN.get(key).filter(RootChanges::isEvicted).isPresent()) {
+            KNOWN.put(key, load(key, name));
+        }
+        return KNOWN.get(key).map(it -> it.applyTo(initial)).orElse(initial);
+    }
+
+    private String key(NativeLaunch fresh, ContainerRoot initial) {
+        var command = fresh.first();
+        var container = command.container().orElseThrow();
+        var parts =
+                new ArrayList<Object>(
+                        List.of(
+                                settings.image(),
+                                host,
+                                startDate,
+                                command.arguments(),
+                                new TreeMap<>(command.environment()),
+                                command.directory(),
+                                container.credentials(),
+                                container.hasInit(),
+                                fresh.stopSignal(),
+                                ImageProgram.healthCheck(settings),
+                                RealMachine.current()));
+        Stream.of(Supervisor.class, NativeSpec.class, FirstStart.class, Simulation.class)
+                .forEach(it -> parts.add(BundledClasses.location(it).flatMap(FileStamp::of)));
+        initial.entries()
+                .forEach((name, entry) -> {
+                    if (entry.origin() != Origin.IMAGE) {
+                        boolean isReal =
+                                entry.type() == FileType.REGULAR && entry.origin() != Origin.TEXT;
+                        parts.add(
+                                List.of(
+                                        name,
+                                        entry,
+                                        isReal ? FileStamp.of(Path.of(entry.source())) : ""));
+                    }
+                });
+        return parts.toString();
+    }
+
+    private Optional<RootChanges> load(String key, String name) {
+        try {
+            return RootChanges.in(
+                    CacheEntry.of(KIND, key)
+                            .get(directory -> {
+                                CacheEntry.keepNewest(KIND, KEPT);
+                                // It can hold the secrets of a project.
+                                Files.setPosixFilePermissions(
+                                        directory, PosixFilePermissions.fromString("rwx------"));
+                                System.err.println(
+                                        "faultline: running the first start of %s on %s (first use) ..."
+                                                .formatted(name, host));
+                                WorkerJvmPool.runOnce(
+                                        JvmCommand.UNPATCHED,
+                                        new Job(this, directory.toString()),
+                                        _ -> {});
+                            }));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// Writes the [RootChanges] into a directory, unless the start fails or needs another host.
+    private record Job(FirstStart start, String directory) implements WorkerJob<Boolean> {
+        @Override
+        public Boolean run(Consumer<SimulationHandle> watcher) {
+            var launch = new ImageProgram(start.settings).freshLaunch(start.host);
+            var node = new NodeId(start.host);
+            var check =
+                    ImageProgram.healthCheck(start.settings)
+                            .map(it -> RecordCopier.in(it, "restart", Optional.empty()));
+            // The clocks begin early, so that no timestamp lies in the future of a run.
+            var date =
+                    start.startDate
+                            .orElse(Instant.EPOCH.plusNanos(Platform.BEGINNING))
+                            .minus(LIMIT.multipliedBy(2));
+            var spec =
+                    RecordCopier.in(
+                            new NativeSpec(
+                                    node,
+                                    launch,
+                                    ProgramDirectories.forNewRun()
+                                            .make(start.host, Optional.empty())),
+                            "startDate",
+                            Optional.of(date));
+            var policies =
+                    new HostPolicies(
+                            Map.of(
+                                    node,
+                                    new HostPolicies.Policy(CpuSettings.FREE, check, List.of())));
+            try (var setup = new SetupSimulation(List.of(spec), policies)) {
+                boolean isUsable =
+                        settles(setup, node, check.isPresent())
+                                && setup.stopCleanly(node, launch.stopSignal())
+                                && setup.isSelfContained();
+                if (isUsable) {
+                    RootChanges.write(
+                            Path.of(directory),
+                            launch.first().container().orElseThrow().root(),
+                            NativeSpec.files(setup.world()).get(node));
+                }
+                return isUsable;
+            } catch (UnsupportedInSimulation _) {
+                return false; // The run reports it.
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+
+        /// A health check alone would not do, since `pg_isready` also passes for the temporary
+        /// server of an entry point.
+        private static boolean settles(SetupSimulation setup, NodeId node, boolean hasCheck) {
+            Set<Integer> before = Set.of();
+            for (long step = 0; step < LIMIT.dividedBy(STABLE); step++) {
+                setup.awaitSuccess(node, step == 0 ? Duration.ofSeconds(1) : STABLE);
+                if (setup.trace().has(ProgramExited.class) || setup.hasMissedHost()) {
+                    return false;
+                }
+                var ports = setup.listening(node);
+                if (!ports.isEmpty()
+                        && ports.equals(before)
+                        && (!hasCheck || setup.trace().has(ProgramHealthy.class))) {
+                    return true;
+                }
+                before = ports;
+            }
+            return false;
+        }
+    }
+}

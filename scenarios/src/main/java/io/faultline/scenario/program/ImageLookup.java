@@ -1,0 +1,60 @@
+package io.faultline.scenario.program;
+
+import io.faultline.model.RecordCopier;
+import io.faultline.toolchain.FileMemo;
+import io.faultline.toolchain.image.Image;
+import io.faultline.toolchain.image.ImageStore;
+
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+
+/// Finds the image of a program, once for each JVM unless its archive or its lock file changes.
+public final class ImageLookup {
+    private static final String ID = "sha256:";
+    private static final FileMemo<ImageSettings, Image> IMAGES = new FileMemo<>();
+
+    private ImageLookup() {}
+
+    /// @throws IllegalArgumentException if the image cannot be found or unpacked
+    public static Image find(ImageSettings settings) {
+        var lock = Path.of(settings.lock().orElse(ImageSettings.LOCK_FILE));
+        var name = settings.name();
+        var files =
+                ImageStore.isPath(name)
+                        ? List.of(Path.of(name), Path.of(name, "index.json"))
+                        : List.of(lock);
+        return IMAGES.get(
+                settings,
+                files,
+                () -> {
+                    if (name.startsWith(ID)) {
+                        return Image.cached(name);
+                    }
+                    var store = new ImageStore(lock, it -> System.err.println("faultline: " + it));
+                    return settings.build().isEmpty()
+                            ? store.resolve(name)
+                            : store.findLocal(name)
+                                    .orElseThrow(() ->
+                                            new IllegalArgumentException(
+                                                    "neither Docker nor Podman has the image %s; build it with '%s'"
+                                                            .formatted(
+                                                                    name, settings.build().get())));
+                });
+    }
+
+    /// The settings with the IDs of this JVM's images, so that a worker runs the same ones.
+    static ProgramSettings pinned(ProgramSettings settings) {
+        var versions = settings.versions().map(LinkedHashMap::new);
+        versions.ifPresent(all ->
+                all.replaceAll((_, it) ->
+                        RecordCopier.in(it, "image", it.image().map(ImageLookup::pinned))));
+        return RecordCopier.in(
+                settings, "image", settings.image().map(ImageLookup::pinned), "versions", versions);
+    }
+
+    private static ImageSettings pinned(ImageSettings settings) {
+        return new ImageSettings(find(settings).id(), Optional.empty(), Optional.empty());
+    }
+}

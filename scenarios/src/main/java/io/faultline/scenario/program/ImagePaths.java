@@ -1,0 +1,65 @@
+package io.faultline.scenario.program;
+
+import io.faultline.scenario.format.Place;
+import io.faultline.scenario.format.Yaml;
+import io.faultline.scenario.format.Yaml.Mapping;
+import io.faultline.scenario.format.Yaml.Scalar;
+import io.faultline.scenario.format.Yaml.Sequence;
+import io.faultline.toolchain.image.ImageStore;
+
+import java.util.List;
+import java.util.function.BiFunction;
+
+/// Rewrites the real paths in the settings of a container: its archive, its lock file and the
+/// sources of its bind mounts.
+///
+/// @param change takes a path, and the place at which it is written
+public record ImagePaths(BiFunction<String, Place, String> change) {
+    private static final String IMAGE = "image";
+    private static final String NAME = "name";
+    private static final String LOCK = "lock";
+    private static final String VOLUMES = "volumes";
+
+    /// @param settings of a program or version
+    public Mapping in(Mapping settings) {
+        var changed =
+                settings.get(IMAGE).map(it -> settings.with(IMAGE, image(it))).orElse(settings);
+        return settings.get(VOLUMES).orElse(null) instanceof Sequence(var place, var items)
+                ? changed.with(
+                        VOLUMES, new Sequence(place, items.stream().map(this::volume).toList()))
+                : changed;
+    }
+
+    private Yaml image(Yaml given) {
+        var image =
+                given instanceof Scalar name
+                        ? new Mapping(name.place(), List.of()).with(NAME, name)
+                        : given;
+        if (!(image instanceof Mapping full)
+                || !(full.get(NAME).orElse(null) instanceof Scalar(var place, var name, _))) {
+            return given;
+        }
+        if (ImageStore.isPath(name)) {
+            var path = change.apply(name, place);
+            return full.with(
+                    NAME,
+                    new Scalar(
+                            place, ImageStore.isPath(path) ? path : "./" + path, Yaml.Type.TEXT));
+        }
+        return full.get(LOCK).orElse(new Scalar(place, ImageSettings.LOCK_FILE, Yaml.Type.TEXT))
+                        instanceof Scalar lock
+                ? full.with(
+                        LOCK,
+                        new Scalar(
+                                lock.place(),
+                                change.apply(lock.text(), lock.place()),
+                                Yaml.Type.TEXT))
+                : full;
+    }
+
+    private Yaml volume(Yaml given) {
+        return given instanceof Scalar(var place, var text, var type)
+                ? new Scalar(place, Volume.withSource(text, it -> change.apply(it, place)), type)
+                : given;
+    }
+}

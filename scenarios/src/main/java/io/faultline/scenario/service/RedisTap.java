@@ -1,0 +1,116 @@
+package io.faultline.scenario.service;
+
+import io.faultline.kernel.SimTime;
+import io.faultline.kernel.entity.Kronos;
+import io.faultline.linux.Errno;
+import io.faultline.linux.TcpCalls;
+import io.faultline.model.history.SqlTransaction;
+import io.faultline.model.history.SqlTransaction.Ending;
+import io.faultline.model.history.SqlTransaction.Statement;
+
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Locale;
+import java.util.Queue;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/// A passive tap on the server's end of a Redis connection. It logs each command with its reply,
+/// and changes no bytes.
+final class RedisTap extends ForwardingSocket {
+    /// After these commands, replies no longer correspond to requests.
+    private static final Set<String> STREAMING =
+            Set.of("SUBSCRIBE", "PSUBSCRIBE", "SSUBSCRIBE", "MONITOR", "SYNC", "PSYNC");
+
+    /// Their arguments are credentials.
+    private static final Set<String> LOGINS = Set.of("AUTH", "HELLO");
+
+    private final String host;
+    private final String client;
+    private final int port;
+    private final Consumer<SqlTransaction> log;
+    private final Queue<List<String>> pending = new ArrayDeque<>();
+    private final RespValues received = new RespValues(it -> pending.add(it.words()));
+    private final RespValues sent = new RespValues(this::replied);
+    private boolean isReadable = true;
+
+    RedisTap(TcpCalls socket, String host, String client, Consumer<SqlTransaction> log) {
+        super(socket);
+        this.host = host;
+        this.client = client;
+        this.port = socket.remote().port();
+        this.log = log;
+    }
+
+    @Override
+    public int read(byte[] to, int offset, int length) {
+        int count = super.read(to, offset, length);
+        show(received, to, offset, count);
+        return count;
+    }
+
+    /// A command counts even if its client is gone.
+    @Override
+    public int write(byte[] from, int offset, int length) {
+        int count = super.write(from, offset, length);
+        show(sent, from, offset, count < 0 && count != -Errno.EAGAIN ? length : count);
+        return count;
+    }
+
+    private void show(RespValues values, byte[] bytes, int offset, int count) {
+        try {
+            if (isReadable && count > 0) {
+                values.add(bytes, offset, count);
+            }
+        } catch (IllegalArgumentException _) {
+            isReadable = false; // The connection is encrypted, or violates the protocol.
+        }
+    }
+
+    private void replied(RespValues.Value reply) {
+        if (isReadable && !pending.isEmpty()) {
+            var command = pending.element();
+            isReadable =
+                    command.isEmpty()
+                            || !STREAMING.contains(command.getFirst().toUpperCase(Locale.ROOT))
+                                    && !"CLIENT REPLY"
+                                            .equalsIgnoreCase(
+                                                    String.join(
+                                                            " ",
+                                                            command.subList(
+                                                                    0,
+                                                                    Math.min(2, command.size()))));
+            if (isReadable && reply.type() != '>') { // A push is no reply.
+                add(
+                        pending.remove(),
+                        reply.words().isEmpty() ? "(empty)" : String.join(" ", reply.words()),
+                        reply.type() == '-' || reply.type() == '!');
+            }
+        }
+    }
+
+    private void add(List<String> command, String result, boolean isError) {
+        if (!command.isEmpty() && !LOGINS.contains(command.getFirst().toUpperCase(Locale.ROOT))) {
+            var now = new SimTime(Kronos.currentTime());
+            var statement =
+                    new Statement(
+                            now,
+                            command.getFirst(),
+                            command.subList(1, command.size()),
+                            List.of(),
+                            result,
+                            isError);
+            log.accept(
+                    new SqlTransaction(host, client, port, List.of(statement), now, Ending.NONE));
+        }
+    }
+
+    @Override
+    public void close() {
+        if (isReadable && Kronos.isInRun()) {
+            pending.forEach(it -> add(it, "", false));
+            pending.clear();
+        }
+        super.close();
+    }
+}
