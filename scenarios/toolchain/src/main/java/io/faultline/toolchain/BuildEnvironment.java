@@ -46,7 +46,7 @@ public record BuildEnvironment(Map<String, String> variables, List<Path> wrapper
     }
 
     /// Finds a command on the `PATH`.
-    Optional<Path> command(String name) {
+    public Optional<Path> command(String name) {
         return get("PATH").stream()
                 .flatMap(path -> Stream.of(path.split(File.pathSeparator)))
                 .map(directory -> new File(directory, name))

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 
 /// The unpacked images. An image is built in a temporary directory under a lock of its own, and
 /// then renamed, so readers need no lock and never see a part of one.
@@ -25,6 +26,7 @@ record ImageCache(Path directory) {
     /// The number changes with the format of the index and the rules for applying layers.
     private static final String NAME = "images-1";
 
+    private static final String WAITING = "waiting for another command that fetches the same image";
     private static final String INDEX = "index";
     private static final String CONTENTS = "contents";
     private static final boolean IS_POSIX =
@@ -78,20 +80,20 @@ record ImageCache(Path directory) {
     ///
     /// @param verifies reads the layers in any case, so that a damaged source fails whatever the
     ///   cache holds
-    Image add(PackedImage image, ImageLimits limits, boolean verifies, Runnable beforeWaiting)
+    Image add(PackedImage image, ImageLimits limits, boolean verifies, Consumer<String> progress)
             throws IOException {
         create();
         var id = image.id();
         var lockFile = directory.toRealPath().resolve(id.hex() + ".lock");
         var threadLock = LOCKS.computeIfAbsent(lockFile, _ -> new ReentrantLock());
         if (!threadLock.tryLock()) {
-            beforeWaiting.run();
+            progress.accept(WAITING);
             threadLock.lock();
         }
         try (var lock =
                 FileChannel.open(lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             if (lock.tryLock() == null) {
-                beforeWaiting.run();
+                progress.accept(WAITING);
                 lock.lock();
             }
             var present = find(id);

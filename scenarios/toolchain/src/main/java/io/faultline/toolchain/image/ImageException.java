@@ -1,6 +1,7 @@
 package io.faultline.toolchain.image;
 
 import java.io.EOFException;
+import java.net.UnknownHostException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.util.Objects;
@@ -10,7 +11,7 @@ import java.util.stream.Stream;
 /// and never contains a credential.
 public final class ImageException extends IllegalArgumentException {
 
-    private static final int MAX_VALUE_LENGTH = 300;
+    private static final int MAX_VALUE_LENGTH = 500;
 
     private ImageException(String message) {
         super(message);
@@ -28,6 +29,10 @@ public final class ImageException extends IllegalArgumentException {
         return of(format + "; build, save or copy the image again", values);
     }
 
+    static ImageException interrupted() {
+        return of("fetching it was interrupted; repeat the command");
+    }
+
     /// The same failure with the name of its image.
     ImageException about(String reference) {
         return new ImageException(
@@ -38,6 +43,7 @@ public final class ImageException extends IllegalArgumentException {
         return switch (failure) {
             case AccessDeniedException denied -> "permission denied for " + denied.getFile();
             case NoSuchFileException missing -> missing.getFile() + " does not exist";
+            case UnknownHostException unknown -> "unknown host " + unknown.getMessage();
             case EOFException _ -> "unexpected end of data";
             default ->
                     Objects.requireNonNullElse(

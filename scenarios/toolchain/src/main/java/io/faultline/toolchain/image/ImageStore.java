@@ -1,31 +1,65 @@
 package io.faultline.toolchain.image;
 
+import io.faultline.toolchain.BuildEnvironment;
+
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// Resolves the images of a scenario, and unpacks them into the user's cache.
+/// Resolves the images of a scenario, and unpacks them into the user's cache. Any number of threads
+/// and processes may do so at once.
 public final class ImageStore {
 
     private final Path lockFile;
     private final Consumer<String> progress;
+    private final BuildEnvironment environment;
     private final ImageCache cache;
     private final ImageLimits limits;
+    private final Retries retries;
+    private final EngineImages engines;
+
+    @FunctionalInterface
+    private interface Lookup<T> {
+        T run() throws IOException;
+    }
 
     /// @param lockFile pins the images from registries; relative paths of archives start at its
     ///   directory
     /// @param progress receives a line for each slow step and each note
     public ImageStore(Path lockFile, Consumer<String> progress) {
-        this(lockFile, progress, ImageCache.ofUser(), ImageLimits.DEFAULT);
+        this(lockFile, progress, BuildEnvironment.current());
     }
 
-    ImageStore(Path lockFile, Consumer<String> progress, ImageCache cache, ImageLimits limits) {
+    /// @param environment selects the engines, the logins and the proxy
+    public ImageStore(Path lockFile, Consumer<String> progress, BuildEnvironment environment) {
+        this(
+                lockFile,
+                progress,
+                environment,
+                ImageCache.ofUser(),
+                ImageLimits.DEFAULT,
+                Retries::sleep);
+    }
+
+    ImageStore(
+            Path lockFile,
+            Consumer<String> progress,
+            BuildEnvironment environment,
+            ImageCache cache,
+            ImageLimits limits,
+            Consumer<Duration> pause) {
         this.lockFile = lockFile.toAbsolutePath();
         this.progress = progress;
+        this.environment = environment;
         this.cache = cache;
         this.limits = limits;
+        retries = new Retries(pause, progress);
+        engines = new EngineImages(environment, cache, limits, progress);
     }
 
     /// Whether a reference names an archive or an OCI directory. It looks only at the text.
@@ -34,31 +68,134 @@ public final class ImageStore {
                 || Stream.of("./", "../", "/").anyMatch(reference::startsWith);
     }
 
+    /// Resolves a path or a name. A name means its pin in the lock file, or else the image in the
+    /// user's engine, or else the one in its registry, which is then pinned.
+    ///
     /// @throws ImageException if the image cannot be found, is damaged or exceeds a limit
     public Image resolve(String reference) {
-        return findLocal(reference)
-                .orElseThrow(() ->
-                        ImageException.of(
-                                        "it is not an archive or an OCI directory; save it with"
-                                                + " 'docker save'")
-                                .about(reference));
+        return reporting(reference, () -> isPath(reference) ? saved(reference) : named(reference));
     }
 
-    /// Like [#resolve], but asks no registry.
+    /// Finds an image that the user builds: at a path, or in the engine. It ignores the lock file,
+    /// because a pin would hide a new build.
+    ///
+    /// @return empty if no running engine has the name
+    /// @throws ImageException if a path does not exist, or the image is damaged or exceeds a limit
     public Optional<Image> findLocal(String reference) {
-        try {
-            return isPath(reference)
-                    ? Optional.of(
-                            new SavedImages(cache, limits, progress)
-                                    .load(lockFile.resolveSibling(reference).normalize()))
-                    : Optional.empty();
-        } catch (ImageException e) {
-            throw e.about(reference);
-        } catch (IOException e) {
-            throw ImageException.of(
-                            "%s; check the permissions and the free space of %s",
-                            ImageException.reason(e), cache.directory())
-                    .about(reference);
+        return reporting(
+                reference,
+                () -> {
+                    if (isPath(reference)) {
+                        return Optional.of(saved(reference));
+                    }
+                    ImageReference.parse(reference);
+                    return engines.find(reference);
+                });
+    }
+
+    private Image saved(String path) throws IOException {
+        return new SavedImages(cache, limits, progress).load(lockFile.resolveSibling(path));
+    }
+
+    private Image named(String reference) throws IOException {
+        var name = ImageReference.parse(reference);
+        var pin = name.digest().or(() -> new LockFile(lockFile).find(name));
+        if (pin.isPresent()) {
+            return pinned(name, pin.get());
         }
+        // An engine does not tell a pulled image from one that is being developed, so it pins none.
+        var local = engines.find(reference);
+        if (local.isPresent()) {
+            return local.get();
+        }
+        var image = pull(name);
+        var pulled = new Digest(image.digest().orElseThrow());
+        var agreed = pin(name, pulled);
+        return agreed.equals(pulled) ? image : pinned(name, agreed);
+    }
+
+    private Image pinned(ImageReference name, Digest pin) throws IOException {
+        var known = cache.findByKey(key(pin));
+        if (known.isPresent()) {
+            return known.get().withDigest(pin);
+        }
+        try {
+            var local = engines.find(name.pinnedTo(pin).toString());
+            if (local.isPresent()) {
+                return local.get().withDigest(pin);
+            }
+        } catch (ImageException e) {
+            // The engine may have another platform of the same index.
+            progress.accept(
+                    "note: the engine's copy of %s is not used: %s"
+                            .formatted(name, e.getMessage()));
+        }
+        return pull(name.pinnedTo(pin));
+    }
+
+    private Image pull(ImageReference name) throws IOException {
+        progress.accept("pulling " + name);
+        var session =
+                new RegistrySession(
+                        name,
+                        new HttpRequests(new Proxies(environment)::route),
+                        new StoredLogins(environment, progress));
+        var registry = new RegistryClient(name, session, retries, cache, progress);
+        var document = registry.manifest();
+        var digest = name.digest().orElseGet(() -> Digest.of(document));
+        var image =
+                cache.add(
+                        Manifest.select(document, registry).open(registry, limits),
+                        limits,
+                        false,
+                        progress);
+        return cache.remember(key(digest), image).withDigest(digest);
+    }
+
+    private Digest pin(ImageReference name, Digest digest) {
+        try {
+            var agreed =
+                    new LockFile(lockFile)
+                            .pin(name, digest, cache.directory().resolve("pins.lock"));
+            progress.accept(
+                    "pinned %s to %s in %s".formatted(name, agreed, lockFile.getFileName()));
+            return agreed;
+        } catch (IOException _) {
+            progress.accept(
+                    "note: %s cannot be written, so %s is not pinned; it is now %s"
+                            .formatted(lockFile, name, digest));
+            return digest;
+        }
+    }
+
+    private static String key(Digest manifest) {
+        return "manifest " + manifest;
+    }
+
+    private <T> T reporting(String reference, Lookup<T> lookup) {
+        ImageException failure;
+        try {
+            return lookup.run();
+        } catch (ImageException e) {
+            failure = e;
+        } catch (InvalidPathException e) {
+            failure =
+                    ImageException.of(
+                            "a path is not valid here (%s); rename the file, or use a UTF-8 locale",
+                            e.getReason());
+        } catch (UncheckedIOException e) {
+            failure = fileFailure(e.getCause());
+        } catch (IOException e) {
+            failure = fileFailure(e);
+        }
+        // An interrupt closes the open files, which would look like damage.
+        throw (Thread.currentThread().isInterrupted() ? ImageException.interrupted() : failure)
+                .about(isPath(reference) ? reference : ImageReference.withoutLogin(reference));
+    }
+
+    private ImageException fileFailure(IOException cause) {
+        return ImageException.of(
+                "%s; check the permissions, and the free space in %s",
+                ImageException.reason(cause), cache.directory());
     }
 }

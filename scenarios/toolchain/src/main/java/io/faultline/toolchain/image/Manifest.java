@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// The manifest of an image for one platform, in the OCI format or Docker's schema 2.
 record Manifest(Descriptor configuration, List<Descriptor> layers) {
@@ -19,17 +20,18 @@ record Manifest(Descriptor configuration, List<Descriptor> layers) {
         InputStream blob(Descriptor descriptor, String name) throws IOException;
     }
 
-    private static final List<String> MEDIA_TYPES =
+    static final List<String> MEDIA_TYPES =
             List.of(
                     "application/vnd.oci.image.index.v1+json",
                     "application/vnd.oci.image.manifest.v1+json",
                     "application/vnd.docker.distribution.manifest.list.v2+json",
                     "application/vnd.docker.distribution.manifest.v2+json");
 
-    /// The value of an `Accept` header.
-    static String mediaTypes() {
-        return String.join(", ", MEDIA_TYPES);
-    }
+    private static final Set<String> IMAGE_ARTIFACTS =
+            Set.of(
+                    "",
+                    "application/vnd.oci.image.config.v1+json",
+                    "application/vnd.docker.container.image.v1+json");
 
     /// Follows indexes to the first manifest for the supported platform.
     ///
@@ -58,17 +60,7 @@ record Manifest(Descriptor configuration, List<Descriptor> layers) {
     static List<Descriptor> candidates(JsonValue index) {
         var all =
                 index.get("manifests").items().stream()
-                        .filter(it ->
-                                !it.get("artifactType").isPresent()
-                                        || it.get("artifactType")
-                                                .text()
-                                                .endsWith("image.config.v1+json")
-                                        || it.get("artifactType")
-                                                .text()
-                                                .endsWith("container.image.v1+json"))
-                        .filter(it ->
-                                !it.get("mediaType").isPresent()
-                                        || MEDIA_TYPES.contains(it.get("mediaType").text()))
+                        .filter(Manifest::isImage)
                         .map(Descriptor::of)
                         .toList();
         var supported =
@@ -83,6 +75,13 @@ record Manifest(Descriptor configuration, List<Descriptor> layers) {
             throw Platform.unsupported(all.stream().map(Descriptor::platform).toList());
         }
         return supported;
+    }
+
+    /// An index can also list signatures and other artifacts.
+    private static boolean isImage(JsonValue descriptor) {
+        var type = descriptor.get("mediaType").text();
+        return (type.isEmpty() || MEDIA_TYPES.contains(type))
+                && IMAGE_ARTIFACTS.contains(descriptor.get("artifactType").text());
     }
 
     /// Reads the configuration, unless the declared sizes already exceed a limit.

@@ -66,11 +66,7 @@ record SavedImages(ImageCache cache, ImageLimits limits, Consumer<String> progre
         }
     }
 
-    Image add(ImageLayout layout) throws IOException {
-        return cache.add(
-                layout.image(limits),
-                limits,
-                true,
-                () -> progress.accept("waiting for another process that unpacks the same image"));
+    private Image add(ImageLayout layout) throws IOException {
+        return cache.add(layout.image(limits), limits, true, progress);
     }
 }

@@ -1,0 +1,141 @@
+package io.faultline.toolchain.image;
+
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.exceptions.Mark;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
+import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.NodeTuple;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// The file that pins each tag of a registry to a digest.
+final class LockFile {
+
+    private static final String SECTION = "images";
+    private static final String HEADER =
+            """
+            # Faultline pins container images here. Commit this file.
+            # To update an image, delete its line and run the scenario.
+            """;
+
+    /// A JVM may hold a given file lock only once.
+    private static final Object WRITING = new Object();
+
+    private final Path file;
+
+    LockFile(Path file) {
+        this.file = file;
+    }
+
+    Optional<Digest> find(ImageReference name) {
+        return Optional.ofNullable(read().get(name.toString()));
+    }
+
+    /// Adds a pin, unless another process has pinned the name in the meantime.
+    ///
+    /// @param mutex the file that writers lock, which is not in the user's project
+    /// @return the pin that applies
+    Digest pin(ImageReference name, Digest digest, Path mutex) throws IOException {
+        synchronized (WRITING) {
+            try (var lock =
+                    FileChannel.open(mutex, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+                lock.lock();
+                var pins = read();
+                if (pins.putIfAbsent(name.toString(), digest) == null) {
+                    write(pins);
+                }
+                return pins.get(name.toString());
+            }
+        }
+    }
+
+    private void write(SortedMap<String, Digest> pins) throws IOException {
+        var text = new StringBuilder(HEADER).append(SECTION).append(":\n");
+        // An IPv6 address would start a YAML list.
+        pins.forEach((name, digest) ->
+                text.append(
+                        "  %s: %s\n"
+                                .formatted(
+                                        name.startsWith("[") ? "'" + name + "'" : name, digest)));
+        if (Files.exists(file) && !Files.isWritable(file)) {
+            throw new AccessDeniedException(file.toString());
+        }
+        AtomicFile.write(Files.exists(file) ? file.toRealPath() : file, text.toString());
+    }
+
+    private SortedMap<String, Digest> read() {
+        var pins = new TreeMap<String, Digest>();
+        try (var in = Files.newInputStream(file)) {
+            for (var section :
+                    new Compose(LoadSettings.builder().build())
+                            .composeInputStream(in)
+                            .map(this::members)
+                            .orElse(List.of())) {
+                if (!text(section.getKeyNode()).equals(SECTION)) {
+                    throw invalid(
+                            section.getKeyNode().getStartMark(), "the only key must be 'images'");
+                }
+                members(section.getValueNode()).forEach(pin -> add(pin, pins));
+            }
+        } catch (NoSuchFileException _) {
+            // Nothing is pinned yet.
+        } catch (MarkedYamlEngineException e) {
+            throw invalid(e.getProblemMark(), "this is not valid YAML");
+        } catch (IOException | YamlEngineException e) {
+            throw invalid(Optional.empty(), "it cannot be read (" + ImageException.reason(e) + ")");
+        }
+        return pins;
+    }
+
+    private void add(NodeTuple pin, Map<String, Digest> pins) {
+        var position = pin.getKeyNode().getStartMark();
+        ImageReference name;
+        try {
+            name = ImageReference.parse(text(pin.getKeyNode()));
+        } catch (ImageException _) {
+            throw invalid(position, "this is not the name of an image");
+        }
+        var digest = text(pin.getValueNode());
+        if (!Digest.isValid(digest)) {
+            throw invalid(pin.getValueNode().getStartMark(), "'" + digest + "' is not a digest");
+        }
+        if (pins.put(name.toString(), new Digest(digest)) != null) {
+            throw invalid(position, name + " is pinned twice");
+        }
+    }
+
+    private List<NodeTuple> members(Node node) {
+        return switch (node) {
+            case MappingNode mapping -> mapping.getValue();
+            case ScalarNode scalar when scalar.getValue().isEmpty() -> List.of();
+            default -> throw invalid(node.getStartMark(), "this is not a mapping");
+        };
+    }
+
+    private static String text(Node node) {
+        return node instanceof ScalarNode scalar ? scalar.getValue() : "";
+    }
+
+    private ImageException invalid(Optional<Mark> mark, String problem) {
+        return ImageException.of(
+                "%s%s: %s; correct the file, or delete it to pin the current images",
+                file,
+                mark.map(it -> ":" + (it.getLine() + 1) + ":" + (it.getColumn() + 1)).orElse(""),
+                problem);
+    }
+}

@@ -1,0 +1,29 @@
+package io.faultline.toolchain.image;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+
+/// A user's credentials for a registry.
+///
+/// @param secret a password, or an OAuth refresh token if [#isToken]
+record Login(String user, String secret) {
+
+    /// The user name with which Docker marks a refresh token.
+    static final String TOKEN_USER = "<token>";
+
+    boolean isToken() {
+        return user.equals(TOKEN_USER);
+    }
+
+    /// The value of an `Authorization` header.
+    String basic() {
+        return "Basic "
+                + Base64.getEncoder()
+                        .encodeToString((user + ":" + secret).getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Override
+    public String toString() {
+        return "a login";
+    }
+}

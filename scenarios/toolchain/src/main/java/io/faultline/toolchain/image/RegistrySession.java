@@ -1,0 +1,176 @@
+package io.faultline.toolchain.image;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Sends requests for one repository, and logs in when the registry asks for it.
+final class RegistrySession {
+
+    private static final Pattern TOKEN = Pattern.compile("\\p{Graph}+");
+
+    private final ImageReference image;
+    private final HttpRequests http;
+    private final StoredLogins logins;
+    private URI api;
+    private boolean hasSearchedLogins;
+    private Optional<Login> login = Optional.empty();
+    private Optional<String> authorization = Optional.empty();
+
+    RegistrySession(ImageReference image, HttpRequests http, StoredLogins logins) {
+        this.image = image;
+        this.http = http;
+        this.logins = logins;
+    }
+
+    /// Returns a response with status 200 or 206.
+    ///
+    /// @param path below the repository
+    /// @param missing the message for status 404
+    /// @throws IOException if another attempt may succeed
+    HttpRequests.Response get(String path, Map<String, String> headers, String missing)
+            throws IOException {
+        var uri = api().resolve(image.repository() + "/" + path);
+        var response = http.get(uri, headers, authorization);
+        // A token can expire during a pull. The target of a redirect must not ask for the login.
+        if (response.status() == HttpURLConnection.HTTP_UNAUTHORIZED
+                && HttpRequests.hasSameOrigin(uri, response.uri())) {
+            var challenges = response.challenges();
+            response.close();
+            authorization = Optional.of(answer(challenges));
+            response = http.get(uri, headers, authorization);
+        }
+        if (response.status() == HttpURLConnection.HTTP_OK
+                || response.status() == HttpURLConnection.HTTP_PARTIAL) {
+            return response;
+        }
+        try (var failed = response) {
+            throw failed.status() == HttpURLConnection.HTTP_NOT_FOUND
+                    ? ImageException.of("%s", missing)
+                    : failure(failed);
+        }
+    }
+
+    private URI api() throws IOException {
+        if (api == null) {
+            var plain = URI.create("http://" + image.apiHost() + "/v2/");
+            if (plain.getHost() == null) {
+                throw ImageException.of(
+                        "%s is not a valid host name; correct the registry", image.registry());
+            }
+            api =
+                    Proxies.isLoopback(plain) && servesPlainHttp(plain)
+                            ? plain
+                            : URI.create("https://" + image.apiHost() + "/v2/");
+        }
+        return api;
+    }
+
+    /// A TLS server answers plain HTTP with status 400, an alert or a closed connection.
+    private boolean servesPlainHttp(URI plain) throws IOException {
+        try (var response = http.get(plain, Map.of(), Optional.empty())) {
+            return response.status() != HttpURLConnection.HTTP_BAD_REQUEST;
+        } catch (ConnectException e) {
+            // Without a port in the name, HTTPS has another one.
+            if (plain.getPort() >= 0) {
+                throw e;
+            }
+            return false;
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    private String answer(List<Challenge> challenges) throws IOException {
+        if (!hasSearchedLogins) {
+            login = logins.find(image);
+            hasSearchedLogins = true;
+        }
+        var bearer = challenges.stream().filter(it -> it.scheme().equals("bearer")).findFirst();
+        if (bearer.isPresent()) {
+            return "Bearer " + token(bearer.get());
+        }
+        if (challenges.stream().noneMatch(it -> it.scheme().equals("basic"))) {
+            throw ImageException.of(
+                    "%s offers neither Bearer nor Basic authentication; pull the image with Docker"
+                            + " or Podman",
+                    image.registry());
+        }
+        return login.orElseThrow(this::denied).basic();
+    }
+
+    private String token(Challenge challenge) throws IOException {
+        var realm = HttpRequests.follow(api, challenge.parameters().getOrDefault("realm", ""));
+        var query =
+                "scope="
+                        + encoded("repository:" + image.repository() + ":pull")
+                        + Optional.ofNullable(challenge.parameters().get("service"))
+                                .map(it -> "&service=" + encoded(it))
+                                .orElse("");
+        try (var response =
+                login.filter(Login::isToken).isPresent()
+                        ? http.post(
+                                realm,
+                                query
+                                        + "&client_id=faultline&grant_type=refresh_token&refresh_token="
+                                        + encoded(login.get().secret()))
+                        : http.get(
+                                URI.create(
+                                        realm + (realm.getRawQuery() == null ? "?" : "&") + query),
+                                Map.of(),
+                                login.map(Login::basic))) {
+            if (response.status() != HttpURLConnection.HTTP_OK) {
+                throw failure(response);
+            }
+            return token(response.body().readNBytes(ImageLimits.DOCUMENT_BYTES))
+                    .orElseThrow(() ->
+                            ImageException.of(
+                                    "%s has answered without a valid token; pull the image with"
+                                            + " Docker or Podman",
+                                    realm.getHost()));
+        }
+    }
+
+    private static Optional<String> token(byte[] answer) {
+        try {
+            var json = JsonValue.parse(answer, "the answer");
+            return Stream.of("token", "access_token")
+                    .map(it -> json.get(it).text())
+                    .filter(TOKEN.asMatchPredicate())
+                    .findFirst();
+        } catch (ImageException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// The body is not shown, because a server may repeat a credential in it.
+    private ImageException failure(HttpRequests.Response response) throws IOException {
+        Retries.check(response);
+        return response.status() == HttpURLConnection.HTTP_UNAUTHORIZED
+                        || response.status() == HttpURLConnection.HTTP_FORBIDDEN
+                ? denied()
+                : ImageException.of(
+                        "%s has answered with HTTP status %s; check that 'docker pull' works for"
+                                + " this image",
+                        response.uri().getHost(), response.status());
+    }
+
+    private ImageException denied() {
+        return ImageException.of(
+                "%s denies access %s, or has no such image; check the name, build the image, or run"
+                        + " 'docker login %1$s'",
+                image.registry(), login.isPresent() ? "with your stored login" : "without a login");
+    }
+
+    private static String encoded(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8);
+    }
+}
