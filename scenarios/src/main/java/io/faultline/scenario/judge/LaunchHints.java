@@ -7,6 +7,8 @@ import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Judgement;
 import io.faultline.report.verdict.Note;
+import io.faultline.scenario.Programs;
+import io.faultline.scenario.SystemUnderTest;
 
 import java.text.ParsePosition;
 import java.time.DateTimeException;
@@ -23,7 +25,8 @@ import java.util.stream.IntStream;
 
 /// Recognizes exceptions that show a misconfigured simulated program, and adds a hint with the
 /// missing setting to the verdict: `--add-opens` or `--add-exports` for a closed JDK package, or a
-/// later `programs.startDate` for a certificate that is not valid yet.
+/// later `programs.startDate` for a certificate that is not valid yet. It also adds the hint on
+/// [MisplacedFiles].
 final class LaunchHints {
 
     /// In the messages of `InaccessibleObjectException`, `IllegalAccessError` and
@@ -39,7 +42,12 @@ final class LaunchHints {
 
     private LaunchHints() {}
 
-    static void addTo(List<Judgement> judgements, List<Note> notes, Trace trace) {
+    static void addTo(
+            List<Judgement> judgements, List<Note> notes, SystemUnderTest system, Trace trace) {
+        if (system instanceof Programs programs) {
+            MisplacedFiles.hint(programs, trace)
+                    .ifPresent(hint -> add(judgements, notes, "files", hint));
+        }
         closedPackage(judgements, trace)
                 .ifPresent(hint -> add(judgements, notes, "JVM options", hint));
         earlyClock(trace).ifPresent(hint -> add(judgements, notes, "start date", hint));

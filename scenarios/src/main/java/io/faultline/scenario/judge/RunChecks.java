@@ -49,7 +49,7 @@ public final class RunChecks {
         var results = new ArrayList<Judgement>();
         ALL.forEach(check -> results.addAll(check.judge(run)));
         var notes = notes(run);
-        LaunchHints.addTo(results, notes, run.trace());
+        LaunchHints.addTo(results, notes, run.scenario().system(), run.trace());
         var missing = new MissingWrites(run);
         var decided =
                 new InconclusiveRules(run).apply(results).stream().map(missing::refine).toList();

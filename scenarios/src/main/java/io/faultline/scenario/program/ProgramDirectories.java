@@ -1,6 +1,7 @@
 package io.faultline.scenario.program;
 
 import io.faultline.model.runtime.disk.FileTree;
+import io.faultline.scenario.format.Literal;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -46,7 +47,7 @@ public final class ProgramDirectories {
 
     /// A new root with a program's files, and an empty directory for temporary files.
     public Path make(String program, Optional<ProgramFiles> files) {
-        var root = fill(program, PLACE.resolve(program), files);
+        var root = fill(program, PLACE.resolve(program), files, Path.of("/"));
         try {
             if (!Files.isSymbolicLink(root.resolve("tmp"))) {
                 Files.createDirectories(root.resolve("tmp"));
@@ -57,10 +58,11 @@ public final class ProgramDirectories {
         }
     }
 
-    /// A new root with the files of a command in its working directory.
+    /// A new root with the files of a command. Relative names are in its working directory.
     public Path makeForCommand(String program, Optional<ProgramFiles> files) {
         var root = make(program, Optional.empty());
-        var directory = fill(program, root.resolve(CommandProgram.DIRECTORY.substring(1)), files);
+        var seen = Path.of(CommandProgram.DIRECTORY);
+        var directory = fill(program, inRoot(root, seen), files, seen);
         // As in the program's own directory, the umask of a checkout must not reach the program.
         try (var all = Files.walk(directory)) {
             for (var file : all.filter(it -> !Files.isSymbolicLink(it)).toList()) {
@@ -68,13 +70,56 @@ public final class ProgramDirectories {
                 permissions.retainAll(PosixFilePermissions.fromString("rwx------"));
                 Files.setPosixFilePermissions(file, permissions);
             }
+            for (var file : texts(files, seen).entrySet()) {
+                if (!file.getKey().startsWith(seen)) {
+                    writeForEveryUser(
+                            inRoot(root, throughSystemLinks(file.getKey())),
+                            file.getValue().text());
+                }
+            }
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw new UncheckedIOException("the files of " + program + " cannot be copied", e);
         }
         return root;
     }
 
-    private static Path fill(String program, Path folder, Optional<ProgramFiles> files) {
+    private static Map<Path, Literal> texts(Optional<ProgramFiles> files, Path directory) {
+        return files.map(it -> it.textsIn(directory)).orElse(Map.of());
+    }
+
+    /// `/var/run` and `/var/lock` are links into `/run`, which a directory must not replace.
+    private static Path throughSystemLinks(Path file) {
+        if (file.startsWith("/var/run")) {
+            return Path.of("/").resolve(Path.of("/var").relativize(file));
+        }
+        return file.startsWith("/var/lock")
+                ? Path.of("/run").resolve(Path.of("/var").relativize(file))
+                : file;
+    }
+
+    private static Path inRoot(Path root, Path seen) {
+        return root.resolve(seen.getRoot().relativize(seen));
+    }
+
+    /// The permissions do not depend on the umask.
+    private static void writeForEveryUser(Path file, String text) throws IOException {
+        makeForEveryUser(file.getParent());
+        Files.setPosixFilePermissions(
+                Files.writeString(file, text), PosixFilePermissions.fromString("rw-r--r--"));
+    }
+
+    private static void makeForEveryUser(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            makeForEveryUser(directory.getParent());
+            Files.setPosixFilePermissions(
+                    Files.createDirectory(directory), PosixFilePermissions.fromString("rwxr-xr-x"));
+        }
+    }
+
+    /// Fills a working directory with the files that belong in it.
+    ///
+    /// @param seen the path at which the program sees it
+    private static Path fill(String program, Path folder, Optional<ProgramFiles> files, Path seen) {
         try {
             Files.createDirectories(folder);
             var copied = files.flatMap(ProgramFiles::folder).map(Path::of);
@@ -82,10 +127,12 @@ public final class ProgramDirectories {
             if (copied.isPresent()) {
                 copy.copyFiles(copied.get());
             }
-            for (var file : files.map(ProgramFiles::texts).orElse(Map.of()).entrySet()) {
-                var to = copy.throughLinks(folder.resolve(file.getKey()));
-                Files.createDirectories(to.getParent());
-                Files.writeString(to, file.getValue().text());
+            for (var file : texts(files, seen).entrySet()) {
+                if (file.getKey().startsWith(seen)) {
+                    var to = copy.throughLinks(folder.resolve(seen.relativize(file.getKey())));
+                    Files.createDirectories(to.getParent());
+                    Files.writeString(to, file.getValue().text());
+                }
             }
             copy.createLinks();
             return folder;

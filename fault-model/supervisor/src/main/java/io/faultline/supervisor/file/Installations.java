@@ -36,7 +36,8 @@ public final class Installations {
         }
     }
 
-    static boolean isSystem(String name) {
+    /// Whether a guest's path belongs to the operating system of the real machine.
+    public static boolean isSystem(String name) {
         for (var directory : SYSTEM) {
             if (MountTable.isBelow(directory, name)) {
                 return true;
