@@ -47,27 +47,33 @@ public final class NameCalls {
             }
         }
         if (found.isEmpty()) {
-            found.add(new Inet4Address(name, query(name)));
+            for (int address : query(name)) {
+                found.add(new Inet4Address(name, address));
+            }
         }
         return found.toArray(new InetAddress[0]);
     }
 
-    private static int query(String name) throws UnknownHostException {
+    private static int[] query(String name) throws UnknownHostException {
         boolean isLocal =
                 name.equalsIgnoreCase("localhost") || name.equalsIgnoreCase(platform().hostName());
         if (!isLocal && !dnsAnswers()) {
             throw new UnknownHostException(name + ": Temporary failure in name resolution");
         }
-        int host = platform().sockets().lookup(name);
+        var sockets = platform().sockets();
+        int[] aliased = ProgramThreads.outside(() -> sockets.lookupAlias(name));
+        if (aliased.length > 0) {
+            return aliased;
+        }
+        int host = sockets.lookup(name);
         if (host == Sockets.UNKNOWN) {
-            var sockets = platform().sockets();
             ProgramThreads.outside(() -> {
                 sockets.unresolved(name);
                 return null;
             });
             throw new UnknownHostException(name + ": Name or service not known");
         }
-        return host;
+        return new int[] {host};
     }
 
     /// Waits for a DNS query, and returns whether it has succeeded.

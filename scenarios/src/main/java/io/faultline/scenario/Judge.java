@@ -145,7 +145,7 @@ public record Judge(Scenario scenario) {
         scenario.clients().stream()
                 .flatMap(clients -> clients.clients().values().stream())
                 .flatMap(client -> client.hosts().stream())
-                .forEach(host -> named.add(host.name()));
+                .forEach(host -> named.addAll(scenario.system().hostsBehind(host.name())));
         return named;
     }
 

@@ -4,6 +4,7 @@ import io.faultline.model.RecordCopier;
 import io.faultline.model.RemainingKeys;
 import io.faultline.model.Setting;
 import io.faultline.model.runtime.disk.FileSystemModel;
+import io.faultline.model.runtime.net.Alias;
 import io.faultline.scenario.client.LoadProfile;
 import io.faultline.scenario.format.NodeGroups;
 import io.faultline.scenario.program.HealthCheckSettings;
@@ -19,6 +20,7 @@ import io.faultline.toolchain.Library;
 import io.faultline.toolchain.Project;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -104,8 +106,13 @@ public record Programs(
         for (var name : programs.keySet()) {
             if (!name.matches("[a-z]([a-z0-9-]{0,61}[a-z0-9])?")) {
                 throw new IllegalArgumentException(
-                        "a program's name is its hostname and must consist of lower-case letters, digits and dashes; got '%s'"
-                                .formatted(name));
+                        "a program's name is its hostname and must consist of lower-case letters, digits and dashes; got '%s'%s"
+                                .formatted(
+                                        name,
+                                        name.contains(".") || name.contains("_")
+                                                ? "; rename it, and give it 'aliases: [%s]'"
+                                                        .formatted(name)
+                                                : ""));
             }
             whole(name, programs);
         }
@@ -146,6 +153,31 @@ public record Programs(
         return programs.containsKey(name)
                 ? programs.get(name).hosts(name)
                 : programOn(name).map(_ -> List.of(name)).orElse(List.of());
+    }
+
+    /// The hosts of each alias, in the order of the file. Several programs can share an alias.
+    public Map<Alias, List<String>> aliases() {
+        var all = new LinkedHashMap<Alias, List<String>>();
+        programs.forEach((name, program) ->
+                program.aliases().orElse(List.of()).stream()
+                        .distinct()
+                        .forEach(it ->
+                                all.computeIfAbsent(it, _ -> new ArrayList<>())
+                                        .addAll(program.hosts(name))));
+        return all;
+    }
+
+    /// The alias of a name, whose case is ignored.
+    public Optional<Alias> alias(String name) {
+        return programs.values().stream()
+                .flatMap(it -> it.aliases().orElse(List.of()).stream())
+                .filter(it -> it.name().equalsIgnoreCase(name))
+                .findFirst();
+    }
+
+    @Override
+    public List<String> hostsBehind(String name) {
+        return alias(name).map(it -> aliases().get(it)).orElse(List.of(name));
     }
 
     /// The name of the program that a host runs.
@@ -223,7 +255,7 @@ public record Programs(
 
     @Override
     public Optional<ServiceKind> service(String name) {
-        return whole(name).service();
+        return whole(programs.containsKey(name) ? name : hostsBehind(name).getFirst()).service();
     }
 
     /// The names of the versions of a program or host, besides the one that it starts with.

@@ -33,12 +33,18 @@ public sealed interface SystemUnderTest
         return List.of();
     }
 
+    /// The hosts that a client can reach under a name: those of an alias, or else that host.
+    default List<String> hostsBehind(String name) {
+        return List.of(name);
+    }
+
     /// Where the code of each program comes from. A result holds only for one build of this code.
     default List<ProgramCode> code() {
         return List.of();
     }
 
-    /// The backing service that a program or host runs, if it runs one.
+    /// The backing service that a program, a host or the first host of an alias runs, if it runs
+    /// one.
     default Optional<ServiceKind> service(String name) {
         return Optional.empty();
     }

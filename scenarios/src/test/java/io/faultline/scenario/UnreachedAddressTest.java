@@ -60,7 +60,7 @@ class UnreachedAddressTest {
             delimiter = '|',
             textBlock =
                     """
-                    localhost:5432       | localhost:5432 (nothing listened there; db listens on that port)
+                    localhost:5432       | localhost:5432 (nothing listened there; db listens on that port; to reach db:5432 from there, give app 'forward: { 5432: db }')
                     db:5672              | db:5672 (nothing listened there)
                     db:6379              | db:6379 (its server listens on another interface only
                     payments.example:443 | payments.example (the scenario has no such host)

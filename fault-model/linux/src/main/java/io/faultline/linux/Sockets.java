@@ -19,8 +19,11 @@ public interface Sockets {
     /// The host's IPv4 address.
     int address();
 
-    /// The address of a name, or [#UNKNOWN].
+    /// The address of a host's own name, or [#UNKNOWN].
     int lookup(String name);
+
+    /// The addresses of an alias, in the order of one answer; empty if the name is no alias.
+    int[] lookupAlias(String name);
 
     /// Reports that a program has asked for the address of a name that no host has.
     void unresolved(String name);
@@ -31,7 +34,7 @@ public interface Sockets {
     /// Starts a DNS query, and returns how long the caller must wait for it, in nanoseconds.
     long beginQuery();
 
-    /// Ends a DNS query, and returns whether the server has answered. If so, [#lookup] or [#name]
+    /// Ends a DNS query, and returns whether the server has answered. If so, a lookup or [#name]
     /// gives the answer.
     boolean endQuery();
 }

@@ -57,6 +57,10 @@ public sealed interface SocketObserved extends OfPart {
     @Sentence(about = STATUS, value = "{node} has the new address {address}")
     record AddressChanged(NodeId node, String address) implements SocketObserved {}
 
+    @Definition("the name server begins to give `node` for an alias that follows a role")
+    @Sentence(about = STATUS, value = "{alias} now leads to {node}")
+    record AliasMoved(String alias, NodeId node) implements SocketObserved {}
+
     /// Why a connection fails.
     enum Failure {
         /// No program listens on the port.

@@ -12,6 +12,7 @@ import io.faultline.model.observation.Observed.NodeResumed;
 import io.faultline.model.observation.Observed.NodeStopped;
 import io.faultline.model.observation.Observed.NodeWiped;
 import io.faultline.model.observation.SocketObserved.AddressChanged;
+import io.faultline.model.observation.SocketObserved.AliasMoved;
 import io.faultline.model.observation.SocketObserved.ConnectionDisrupted;
 import io.faultline.model.observation.SocketObserved.ConnectionFailed;
 
@@ -56,6 +57,7 @@ record LogLine(int entry, SimTime time, String host, LogLevel level, Source sour
             case NodeRestarted(var node, _) -> node.name();
             case NodeWiped(var node) -> node.name();
             case AddressChanged(var node, _) -> node.name();
+            case AliasMoved(_, var node) -> node.name();
             case ConnectionDisrupted hit -> hit.node().name();
             case ConnectionFailed failed -> failed.node().name();
             case FileCallStalled stalled -> stalled.node().name();

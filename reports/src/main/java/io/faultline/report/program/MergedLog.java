@@ -36,6 +36,7 @@ import io.faultline.model.observation.ProgramObserved.ThreadStuck;
 import io.faultline.model.observation.ProgramObserved.UncaughtException;
 import io.faultline.model.observation.ProgramObserved.UnsupportedFeature;
 import io.faultline.model.observation.SocketObserved.AddressChanged;
+import io.faultline.model.observation.SocketObserved.AliasMoved;
 import io.faultline.model.observation.SocketObserved.ConnectionDisrupted;
 import io.faultline.model.observation.SocketObserved.ConnectionFailed;
 import io.faultline.model.runtime.RequestedExit;
@@ -72,6 +73,7 @@ public final class MergedLog {
                     NodeResumed.class,
                     NodeWiped.class,
                     AddressChanged.class,
+                    AliasMoved.class,
                     FileCallStalled.class,
                     ConnectionDisrupted.class,
                     ConnectionFailed.class,
@@ -167,6 +169,7 @@ public final class MergedLog {
                 case ConnectionFailed it -> event(entry, WARN, describe(it));
                 case ConnectionDisrupted it -> event(entry, INFO, describe(it));
                 case AddressChanged it -> event(entry, INFO, "new address " + it.address());
+                case AliasMoved it -> event(entry, INFO, it.alias() + " now leads here");
                 case FileCallStalled(_, var call, var file) ->
                         event(entry, INFO, "stalled before the " + call + " of " + file);
                 case NodeCrashed _ -> event(entry, INFO, crash(entry));

@@ -64,7 +64,8 @@ final class ClientChecks extends ScenarioValidator {
             if (clients.names().contains(name) || name.equals(COORDINATOR)) {
                 problems.add(
                         host.place(), "hosts must name programs; '%s' is none".formatted(name));
-            } else if (programs.programOn(name).flatMap(programs::starts).isPresent()) {
+            } else if (programs.hostsBehind(name).stream()
+                    .anyMatch(it -> programs.programOn(it).flatMap(programs::starts).isPresent())) {
                 problems.add(
                         host.place(),
                         "%s must not have 'starts', because the warm-up waits for it to respond"

@@ -106,11 +106,9 @@ final class ProgramChecks extends ScenarioValidator {
 
     /// The roles that faults refer to must be defined.
     private void checkRoles() {
-        var described =
-                below("roles.").stream()
-                        .filter(name -> name.path().matches("roles\\.[^.]+#key"))
-                        .map(Binding::value);
-        var known = Stream.concat(described, Stream.of(Role.values()).map(Kind::name)).toList();
+        var known =
+                Stream.concat(describedRoles().stream(), Stream.of(Role.values()).map(Kind::name))
+                        .toList();
         for (var role : bindings.all(NamedRole.class)) {
             if (!known.contains(role.value().name())) {
                 unknown("role", role, Names.listed(known), known);

@@ -27,6 +27,8 @@ public final class ScenarioChecks extends ScenarioValidator {
         Stream.of(
                         new TopologyChecks(bindings, problems),
                         new ProgramChecks(bindings, problems),
+                        new NameChecks(bindings, problems),
+                        new FileChecks(bindings, problems),
                         new ProgramFaultChecks(bindings, problems),
                         new OrchestrationChecks(bindings, problems),
                         new ClientChecks(bindings, problems),

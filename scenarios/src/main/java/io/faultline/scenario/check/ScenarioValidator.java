@@ -60,6 +60,14 @@ abstract class ScenarioValidator {
                 .toList();
     }
 
+    /// The names under `roles`, which include those of replicated services.
+    List<String> describedRoles() {
+        return below("roles.").stream()
+                .filter(name -> name.path().matches("roles\\.[^.]+#key"))
+                .map(Binding::value)
+                .toList();
+    }
+
     /// The programs, if the scenario has them and they are valid.
     Optional<Programs> programs() {
         return bindings.at("programs", Programs.class).map(Binding::value);

@@ -4,6 +4,7 @@ import io.faultline.model.cluster.NodeId;
 import io.faultline.model.cluster.PartitionId;
 import io.faultline.model.cluster.Topology;
 import io.faultline.model.fault.Budget;
+import io.faultline.model.runtime.net.Alias;
 import io.faultline.report.text.Quantity;
 import io.faultline.scenario.format.Bindings;
 import io.faultline.scenario.format.Bindings.Binding;
@@ -80,10 +81,18 @@ final class TopologyChecks extends ScenarioValidator {
     /// Checks references to nodes that have custom names.
     private void checkNodes(List<String> names) {
         for (var node : bindings.all(NodeId.class)) {
-            if (!names.contains(node.value().name()) && !node.value().name().equals(COORDINATOR)) {
+            if (!names.contains(node.value().name())
+                    && !node.value().name().equals(COORDINATOR)
+                    && !isAliasInClient(node)) {
                 unknown("node", node, listed(names), names);
             }
         }
+    }
+
+    private boolean isAliasInClient(Binding<NodeId> node) {
+        return node.path().startsWith("clients.")
+                && bindings.all(Alias.class).stream()
+                        .anyMatch(it -> it.value().name().equalsIgnoreCase(node.value().name()));
     }
 
     private static boolean isNode(String name, int nodes) {

@@ -63,7 +63,7 @@ public final class CrashLoop {
         scenario.clients().stream()
                 .flatMap(clients -> clients.clients().values().stream())
                 .flatMap(client -> client.hosts().stream())
-                .forEach(host -> servers.add(host.name()));
+                .forEach(host -> servers.addAll(scenario.system().hostsBehind(host.name())));
     }
 
     /// Such a replica never starts if a step fails, so no program can usefully wait for it.

@@ -285,6 +285,9 @@ public final class InProcessRunner implements SimulationRunner {
                                         .map(asked -> asked.later(scenario.phases().warmup())),
                                 scenario.observe().messages()),
                         parts);
+        if (scenario.system() instanceof Programs programs) {
+            ProgramNames.install(programs, world);
+        }
         var sizes = scenario.sizes();
         if (!sizes.isEmpty()) {
             NameService.of(world).observe(sizes);

@@ -83,7 +83,7 @@ record StepPlan(Programs programs, String host, List<String> servers, Duration l
         var programs = (Programs) scenario.system();
         return programs.programs().containsKey(target)
                 ? programs.hosts(target).stream()
-                : Stream.of(target);
+                : programs.hostsBehind(target).stream();
     }
 
     List<String> hosts() {

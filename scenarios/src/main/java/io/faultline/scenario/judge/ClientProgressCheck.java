@@ -2,7 +2,6 @@ package io.faultline.scenario.judge;
 
 import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Trace;
-import io.faultline.model.cluster.NodeId;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.report.UnexpectedFinding;
 import io.faultline.report.invariant.history.ClientCall;
@@ -297,7 +296,7 @@ public final class ClientProgressCheck {
     private Stream<String> servers(String client) {
         return scenario.clients().map(it -> it.clients().get(client)).stream()
                 .flatMap(it -> it.hosts().stream())
-                .map(NodeId::name);
+                .flatMap(it -> scenario.system().hostsBehind(it.name()).stream());
     }
 
     private String remedy(ClientStall stall) {

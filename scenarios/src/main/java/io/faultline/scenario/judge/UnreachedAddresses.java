@@ -6,6 +6,7 @@ import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 import io.faultline.model.runtime.net.UnreachedAddress;
 import io.faultline.model.runtime.net.UnreachedAddress.Reason;
 import io.faultline.report.text.Printable;
+import io.faultline.scenario.Programs;
 import io.faultline.scenario.SystemUnderTest;
 import io.faultline.scenario.execution.SimulationOutput;
 
@@ -34,7 +35,7 @@ public final class UnreachedAddresses {
 
     /// One sentence for each address, in the order of their first attempts.
     public static List<String> sentences(SystemUnderTest system, SimulationOutput output) {
-        return ofPrograms(system, output).map(UnreachedAddresses::sentence).toList();
+        return ofPrograms(system, output).map(it -> sentence(it, system)).toList();
     }
 
     static List<ProgramFinding> in(FinishedRun run) {
@@ -45,7 +46,7 @@ public final class UnreachedAddresses {
                                         new ProgramFinding(
                                                 entry,
                                                 it,
-                                                sentence(it),
+                                                sentence(it, run.scenario().system()),
                                                 it.reason() != Reason.UNAVAILABLE,
                                                 false)))
                 .toList();
@@ -65,7 +66,7 @@ public final class UnreachedAddresses {
                 .findFirst();
     }
 
-    private static String sentence(UnreachedAddress address) {
+    private static String sentence(UnreachedAddress address, SystemUnderTest system) {
         var why =
                 switch (address.reason()) {
                     case NO_SUCH_HOST -> "the scenario has no such host";
@@ -84,11 +85,24 @@ public final class UnreachedAddresses {
                                 why,
                                 others.isEmpty()
                                         ? ""
-                                        : "; %s %s on that port"
+                                        : "; %s %s on that port%s"
                                                 .formatted(
                                                         Observability.listed(others),
-                                                        others.size() == 1
-                                                                ? "listens"
-                                                                : "listen")));
+                                                        others.size() == 1 ? "listens" : "listen",
+                                                        forwardHint(address, system))));
+    }
+
+    private static String forwardHint(UnreachedAddress address, SystemUnderTest system) {
+        if (address.reason() != Reason.NO_LISTENER || !(system instanceof Programs programs)) {
+            return "";
+        }
+        return address.localPort()
+                .map(port ->
+                        "; to reach %1$s:%2$s from there, give %3$s 'forward: { %2$s: %1$s }'"
+                                .formatted(
+                                        address.listeners().getFirst(),
+                                        port,
+                                        programs.programOn(address.host()).orElseThrow()))
+                .orElse("");
     }
 }

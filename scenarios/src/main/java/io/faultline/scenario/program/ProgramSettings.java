@@ -3,6 +3,7 @@ package io.faultline.scenario.program;
 import io.faultline.model.RecordCopier;
 import io.faultline.model.Setting;
 import io.faultline.model.runtime.cpu.CpuSettings;
+import io.faultline.model.runtime.net.Alias;
 import io.faultline.scenario.format.Key;
 import io.faultline.scenario.format.Literal;
 import io.faultline.scenario.service.ServerSettings;
@@ -62,7 +63,9 @@ public record ProgramSettings(
                         "steps that run once to completion before the program starts, such as a"
                                 + " migration; not inherited through like; default: none")
                 Optional<List<InitStep>> before,
-        @Setting("the initial contents of the program's private working directory; default: empty")
+        @Setting(
+                        "the initial files of the program's host; relative names are in its working"
+                                + " directory; default: none")
                 Optional<ProgramFiles> files,
         @Setting(
                         "system properties, in addition to the JVM's standard ones; for a service,"
@@ -142,7 +145,15 @@ public record ProgramSettings(
                         "the container's bind mounts and volumes, each as ./SOURCE:/TARGET,"
                             + " NAME:/TARGET or /TARGET, optionally followed by :ro; every host has"
                             + " its own copy; default: the image's volumes")
-                Optional<List<String>> volumes) {
+                Optional<List<String>> volumes,
+        @Setting(
+                        "further DNS names of the program, each of which leads to all its hosts or"
+                                + " follows a role; not inherited through like; default: none")
+                Optional<List<Alias>> aliases,
+        @Setting(
+                        "the TCP ports of localhost that lead to another host or an alias, as in {"
+                                + " 5432: db, 6380: \"cache:6379\" }; default: none")
+                Optional<Map<String, String>> forward) {
 
     /// The largest number of replicas.
     static final int MAX_REPLICAS = 250;
@@ -150,6 +161,8 @@ public record ProgramSettings(
     public ProgramSettings {
         libraries = libraries.map(List::copyOf);
         before = before.map(List::copyOf);
+        aliases = aliases.map(List::copyOf);
+        forward = forward.map(all -> Collections.unmodifiableMap(new LinkedHashMap<>(all)));
         dependsOn = dependsOn.map(List::copyOf);
         command = command.map(List::copyOf);
         versions = versions.map(all -> Collections.unmodifiableMap(new LinkedHashMap<>(all)));
@@ -346,6 +359,8 @@ public record ProgramSettings(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -407,8 +422,8 @@ public record ProgramSettings(
         return List.copyOf(versions.orElse(Map.of()).keySet());
     }
 
-    /// Merges these settings over those of another program, as `like` does. `replicas`, `before`
-    /// and `depends_on` are not inherited.
+    /// Merges these settings over those of another program, as `like` does. `replicas`, `before`,
+    /// `depends_on` and `aliases` are not inherited.
     public ProgramSettings besides(ProgramSettings other) {
         return new ProgramSettings(
                 other.like,
@@ -442,7 +457,9 @@ public record ProgramSettings(
                 workingDir.or(other::workingDir),
                 stopSignal.or(other::stopSignal),
                 init.or(other::init),
-                volumes.or(other::volumes));
+                volumes.or(other::volumes),
+                aliases,
+                forward.map(own -> with(other.forward.orElse(Map.of()), own)).or(other::forward));
     }
 
     private static <V> Map<String, V> with(Map<String, V> some, Map<String, V> more) {

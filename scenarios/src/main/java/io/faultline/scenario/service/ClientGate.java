@@ -137,6 +137,11 @@ final class ClientGate implements SocketFilter {
     }
 
     @Override
+    public int[] lookupAlias(String name) {
+        return network.lookupAlias(name);
+    }
+
+    @Override
     public void unresolved(String name) {
         network.unresolved(name);
     }

@@ -105,7 +105,10 @@ final class AddressLog {
                                 attempts.first,
                                 attempts.entry,
                                 attempts.count,
-                                listeners(target, nodes)));
+                                listeners(target, nodes),
+                                target instanceof Port port && port.isLoopback && port.isTcp
+                                        ? Optional.of(port.number)
+                                        : Optional.empty()));
             }
         });
         return found;

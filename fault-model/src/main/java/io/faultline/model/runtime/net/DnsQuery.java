@@ -17,6 +17,9 @@ final class DnsQuery {
     /// Both a type and a class.
     static final int ANY = 255;
 
+    /// So many `A` records fit into a response of 512 bytes, whatever the name.
+    static final int MOST_ADDRESSES = 14;
+
     private static final int INTERNET = 1;
     private static final int OPT = 41;
     private static final int HEADER = 12;

@@ -24,6 +24,9 @@ final class NameServer {
     /// As long as the JDK caches an address.
     private static final int TTL_SECONDS = 30;
 
+    /// For an alias that follows a role.
+    private static final int ROLE_TTL_SECONDS = 5;
+
     /// In nanoseconds; it keeps a client that repeats queries without a pause from stopping time.
     private static final long LATENCY = 100_000;
 
@@ -65,6 +68,12 @@ final class NameServer {
         if (!faults.endQuery()) {
             return query.response(ResponseCode.SERVFAIL, List.of());
         }
+        var alias = names.alias(query.name());
+        if (alias.isPresent()) {
+            return query.response(
+                    ResponseCode.NOERROR,
+                    query.asksFor(DnsQuery.A) ? addresses(alias.get()) : List.of());
+        }
         var record = address(query.name()).or(() -> pointer(query.name()));
         boolean exists = record.isPresent() || query.name().isEmpty();
         if (!exists && !query.name().toLowerCase(Locale.ROOT).endsWith(".arpa")) {
@@ -77,10 +86,22 @@ final class NameServer {
 
     private Optional<Answer> address(String name) {
         int address = names.lookup(name);
-        var data = ByteBuffer.allocate(Integer.BYTES).putInt(address).array();
         return address == Sockets.UNKNOWN
                 ? Optional.empty()
-                : Optional.of(new Answer(DnsQuery.A, TTL_SECONDS, data));
+                : Optional.of(answer(address, TTL_SECONDS));
+    }
+
+    private List<Answer> addresses(AliasRecords records) {
+        int ttl = records.alias().role().isPresent() ? ROLE_TTL_SECONDS : TTL_SECONDS;
+        return records.answer().stream()
+                .limit(DnsQuery.MOST_ADDRESSES)
+                .map(host -> answer(names.address(host), ttl))
+                .toList();
+    }
+
+    private static Answer answer(int address, int ttlSeconds) {
+        return new Answer(
+                DnsQuery.A, ttlSeconds, ByteBuffer.allocate(Integer.BYTES).putInt(address).array());
     }
 
     private Optional<Answer> pointer(String name) {

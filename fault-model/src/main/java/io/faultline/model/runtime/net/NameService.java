@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 
 /// The registry of the host names, IPv4 addresses and network stacks of a run's simulated nodes.
 /// The first address is 10.0.0.1; addresses that are assigned later start at 10.1.0.1.
@@ -38,6 +39,7 @@ public final class NameService {
 
     private final AddressLog addresses = new AddressLog(this);
     private final Map<List<NodeId>, AttemptSeries> attempts = new LinkedHashMap<>();
+    private final Map<String, AliasRecords> aliases = new LinkedHashMap<>();
     private List<Bytes> sizes = List.of();
     private boolean observesConnections;
 
@@ -61,6 +63,41 @@ public final class NameService {
                 node.index(), _ -> new NetworkStack(node, network, this, address(node)));
     }
 
+    /// Adds an alias, before the run starts.
+    ///
+    /// @param hasRole whether a node has a role now
+    public void add(Alias alias, List<Node> hosts, BiPredicate<Node, String> hasRole) {
+        var records = new AliasRecords(alias, hosts, hasRole);
+        aliases.put(alias.name(), records);
+        if (alias.role().isPresent()) {
+            Kronos.onObservation(records::see);
+        }
+    }
+
+    Collection<AliasRecords> aliases() {
+        return aliases.values();
+    }
+
+    /// The records of an alias, which may be written with a final dot.
+    Optional<AliasRecords> alias(String name) {
+        var relative = name.endsWith(".") ? name.substring(0, name.length() - 1) : name;
+        return Optional.ofNullable(aliases.get(relative.toLowerCase(Locale.ROOT)));
+    }
+
+    /// The addresses of an alias for one query; empty if the name is no alias.
+    int[] lookupAlias(String name) {
+        return alias(name).map(AliasRecords::answer).orElse(List.of()).stream()
+                .mapToInt(this::address)
+                .toArray();
+    }
+
+    /// The address for one connection to a forwarded port.
+    Address resolve(ForwardedPort port) {
+        int[] aliased = lookupAlias(port.target());
+        return new Address(
+                aliased.length > 0 ? aliased[0] : lookup(port.target()), port.targetPort());
+    }
+
     /// Gives a node that has just booted a new address. No node gets its old one.
     public void reassign(Node node) {
         reassigned.add(node);
@@ -68,7 +105,7 @@ public final class NameService {
         Kronos.observe(new AddressChanged(node.id(), Address.text(address(node))));
     }
 
-    private int address(Node node) {
+    int address(Node node) {
         int latest = reassigned.lastIndexOf(node);
         return latest < 0 ? FIRST + node.index() : FIRST_REASSIGNED + latest;
     }
@@ -138,7 +175,7 @@ public final class NameService {
         return isVacant(address) ? null : holder(address).map(this::stack).orElse(null);
     }
 
-    /// The address of a name, or [io.faultline.linux.Sockets#UNKNOWN]. Case is ignored (RFC 4343).
+    /// The address of a host, or [io.faultline.linux.Sockets#UNKNOWN]. Case is ignored (RFC 4343).
     int lookup(String name) {
         if (name.equalsIgnoreCase(LOCALHOST)) {
             return Address.LOOPBACK;

@@ -73,6 +73,7 @@ public class NetworkStack implements Endpoint, Sockets {
     private final Map<Long, TcpConnection> connections = new HashMap<>(); // sorted before iteration
     private final SortedMap<Integer, List<AcceptQueue>> listeners = new TreeMap<>();
     private final Map<Integer, List<UdpSocket>> udpSockets = new HashMap<>(); // never iterated
+    private final Map<Integer, ForwardedPort> forwarded = new HashMap<>(); // never iterated
     private final PacketSummary arrivals;
     private final Flows flows = new Flows(this);
     private final DnsClient dns = new DnsClient();
@@ -132,6 +133,12 @@ public class NetworkStack implements Endpoint, Sockets {
 
     @Override
     @NonEvent
+    public int[] lookupAlias(String name) {
+        return names.lookupAlias(name);
+    }
+
+    @Override
+    @NonEvent
     public void unresolved(String name) {
         names.addresses().unresolved(node, name);
     }
@@ -182,6 +189,23 @@ public class NetworkStack implements Endpoint, Sockets {
     @NonEvent
     public void watchRequests(Consumer<ServedRequest> watcher) {
         requests = Optional.of(watcher);
+    }
+
+    /// Leads the TCP connections to a port of the loopback interface to another host.
+    @NonEvent
+    public void forward(ForwardedPort port) {
+        forwarded.put(port.localPort(), port);
+    }
+
+    /// Whether an address is, or as a wildcard includes, a forwarded port.
+    boolean isForwarded(Address local) {
+        return (local.host() == Address.ANY || Address.isLoopback(local.host()))
+                && forwarded.containsKey(local.port());
+    }
+
+    /// Where a new connection to an address goes.
+    Address destination(Address wanted) {
+        return isForwarded(wanted) ? names.resolve(forwarded.get(wanted.port())) : wanted;
     }
 
     /// False from the moment at which a fault crashes or kills the node.

@@ -26,7 +26,8 @@ public final class ResolverFiles {
     /// The text of both files by name, for a program that starts now.
     ///
     /// Resolvers read `/etc/hosts` once and prefer it to DNS, so it leaves out the other hosts. It
-    /// lists them only if the program's own `resolv.conf` does not lead to the [NameServer].
+    /// lists them and the aliases only if the program's own `resolv.conf` does not lead to the
+    /// [NameServer].
     ///
     /// @param root the real directory with the program's files
     public static Map<String, String> generate(NetworkStack stack, Path root) {
@@ -35,6 +36,17 @@ public final class ResolverFiles {
         var hosts = new StringBuilder("127.0.0.1 localhost\n");
         for (var host : reachesServer ? List.of(stack) : stack.names().stacks()) {
             hosts.append(Address.text(host.address()) + " " + host.host().id() + "\n");
+        }
+        if (!reachesServer) {
+            for (var records : stack.names().aliases()) {
+                for (var host : records.published()) {
+                    hosts.append(
+                            Address.text(stack.names().address(host))
+                                    + " "
+                                    + records.alias().name()
+                                    + "\n");
+                }
+            }
         }
         return Map.of(HOSTS, hosts.toString(), RESOLV_CONF, "nameserver " + SERVER + "\n");
     }

@@ -19,8 +19,10 @@ import io.faultline.linux.abi.SocketOption;
 import io.faultline.model.runtime.wire.RequestReader;
 
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
 
 /// A simulated TCP socket, with non-blocking calls that return Linux error numbers. It delegates to
 /// a [AcceptQueue] once it listens, or to a [TcpConnection] once it connects or is accepted.
@@ -34,6 +36,9 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
 
     /// Whether `connect` has not yet reported the outcome of the handshake.
     private boolean isConnectPending;
+
+    /// The forwarded port that it has connected to, which the program sees as the peer; else null.
+    private Address forwardedPort;
 
     private AcceptQueue listener;
     private TcpConnection connection;
@@ -73,8 +78,15 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
             return -EADDRNOTAVAIL;
         }
         local = new Address(host, port);
-        int chosen = port == 0 ? stack.tcpPorts().choose(stack.tcpPorts()::isUnused) : port;
-        if (chosen == PortTable.NONE || !stack.tcpPorts().isFree(chosen, this)) {
+        IntPredicate isForwarded = number -> stack.isForwarded(new Address(host, number));
+        int chosen =
+                port == 0
+                        ? stack.tcpPorts()
+                                .choose(isForwarded.negate().and(stack.tcpPorts()::isUnused))
+                        : port;
+        if (chosen == PortTable.NONE
+                || isForwarded.test(chosen)
+                || !stack.tcpPorts().isFree(chosen, this)) {
             local = new Address(Address.ANY, 0);
             return -EADDRINUSE;
         }
@@ -124,11 +136,13 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
         if (Address.isMulticast(host)) {
             return -ENETUNREACH;
         }
-        var remote = new Address(host == Address.ANY ? Address.LOOPBACK : host, port);
-        int from = local.host() == Address.ANY ? stack.sourceFor(remote.host()) : local.host();
-        if (Address.isLoopback(from) != Address.isLoopback(remote.host())) {
+        var wanted = new Address(host == Address.ANY ? Address.LOOPBACK : host, port);
+        int from = local.host() == Address.ANY ? stack.sourceFor(wanted.host()) : local.host();
+        if (Address.isLoopback(from) != Address.isLoopback(wanted.host())) {
             return -EINVAL;
         }
+        var remote = stack.destination(wanted);
+        forwardedPort = stack.isForwarded(wanted) ? wanted : null;
         int source = local.port();
         if (source == 0) {
             source = stack.tcpPorts().choose(free -> stack.mayConnect(free, remote));
@@ -140,7 +154,9 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
         } else {
             stack.tcpPorts().release(source, this);
         }
-        join(new TcpConnection(stack, new Address(from, source), remote, options()));
+        int sender = forwardedPort == null ? from : stack.address();
+        join(new TcpConnection(stack, new Address(sender, source), remote, options()));
+        local = new Address(from, source);
         stack.add(connection);
         stack.tried(remote, true);
         connection.connect();
@@ -333,7 +349,9 @@ final class TcpSocket extends SimulatedSocket implements TcpCalls, PortTable.Hol
 
     @Override
     public Address remote() {
-        return connection == null ? null : connection.remote();
+        return connection == null
+                ? null
+                : Objects.requireNonNullElse(forwardedPort, connection.remote());
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.faultline.model.runtime.net;
 import io.faultline.kernel.SimTime;
 
 import java.util.List;
+import java.util.Optional;
 
 /// A name or an address that a host tried during a run, and that no host ever reached.
 ///
@@ -12,7 +13,7 @@ import java.util.List;
 /// @param entry the size of the trace at that time
 /// @param attempts the lookups, connections or datagrams of all hosts
 /// @param listeners the other hosts that listened on that port at some time
-
+/// @param localPort the port, if the address is a TCP port of `localhost`
 public record UnreachedAddress(
         String host,
         String address,
@@ -20,7 +21,8 @@ public record UnreachedAddress(
         SimTime first,
         int entry,
         long attempts,
-        List<String> listeners) {
+        List<String> listeners,
+        Optional<Integer> localPort) {
 
     /// Why an address was not reached.
     public enum Reason {

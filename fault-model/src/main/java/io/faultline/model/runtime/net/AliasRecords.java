@@ -1,0 +1,102 @@
+package io.faultline.model.runtime.net;
+
+import io.faultline.kernel.Trace;
+import io.faultline.kernel.entity.Entity;
+import io.faultline.kernel.entity.Event;
+import io.faultline.kernel.entity.Kronos;
+import io.faultline.model.Turn;
+import io.faultline.model.cluster.Node;
+import io.faultline.model.observation.Observed.NodeCrashed;
+import io.faultline.model.observation.ProgramObserved;
+import io.faultline.model.observation.ProgramObserved.ProgramExited;
+import io.faultline.model.observation.SocketObserved.AliasMoved;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.BiPredicate;
+
+/// The hosts that the name server gives for one [Alias].
+///
+/// An alias with a role leads to the host that has taken the role last. The name server learns of a
+/// change only after the alias's lag, and keeps the old record while no host has the role.
+@Entity
+class AliasRecords {
+
+    private final Alias alias;
+    private final List<Node> hosts;
+    private final BiPredicate<Node, String> hasRole;
+
+    /// The hosts that have the role now; the name belongs to the first.
+    private final List<Node> holders = new ArrayList<>();
+
+    /// The hosts that went down with the role, and have not taken it since.
+    private final List<Node> interrupted = new ArrayList<>();
+
+    /// The host that the name leads to once the lag has passed; null before any has had the role.
+    private Node announced;
+
+    private List<Node> published;
+    private int queries;
+
+    AliasRecords(Alias alias, List<Node> hosts, BiPredicate<Node, String> hasRole) {
+        this.alias = alias;
+        this.hosts = hosts;
+        this.hasRole = hasRole;
+        published = alias.role().isPresent() ? List.of(hosts.getFirst()) : hosts;
+    }
+
+    Alias alias() {
+        return alias;
+    }
+
+    List<Node> published() {
+        return published;
+    }
+
+    /// The hosts for one query. Each answer begins with the next one, as in round-robin DNS.
+    List<Node> answer() {
+        var answer = new ArrayList<>(published);
+        Collections.rotate(answer, -queries);
+        queries = (queries + 1) % hosts.size();
+        return answer;
+    }
+
+    /// Follows the role. The roles must have seen the entry before.
+    void see(Trace.Entry entry) {
+        if (!(entry.what() instanceof ProgramObserved || entry.what() instanceof NodeCrashed)) {
+            return;
+        }
+        boolean endsProgram =
+                entry.what() instanceof NodeCrashed || entry.what() instanceof ProgramExited;
+        for (var host : hosts) {
+            if (!hasRole.test(host, alias.role().orElseThrow())) {
+                if (holders.remove(host) && endsProgram) {
+                    interrupted.add(host);
+                }
+            } else if (!holders.contains(host)) {
+                // A former primary restarts as one, but does not displace its successor.
+                holders.add(interrupted.remove(host) ? holders.size() : 0, host);
+            }
+        }
+        if (!holders.isEmpty() && holders.getFirst() != announced) {
+            var next = holders.getFirst();
+            long lag = announced == null ? 0 : alias.lagNanos();
+            announced = next;
+            Kronos.after(lag, Turn.DELIVERY.ofNobody(), () -> this.publish(next));
+        }
+    }
+
+    @Event
+    void publish(Node host) {
+        if (!published.contains(host)) {
+            published = List.of(host);
+            Kronos.observe(new AliasMoved(alias.name(), host.id()));
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "name server";
+    }
+}

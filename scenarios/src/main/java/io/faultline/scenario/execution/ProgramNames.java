@@ -1,0 +1,34 @@
+package io.faultline.scenario.execution;
+
+import io.faultline.model.World;
+import io.faultline.model.cluster.NodeId;
+import io.faultline.model.runtime.net.ForwardedPort;
+import io.faultline.model.runtime.net.NameService;
+import io.faultline.scenario.Programs;
+
+import java.util.Map;
+
+/// Applies the `aliases` and the `forward` settings of a scenario's programs to a run.
+final class ProgramNames {
+
+    private ProgramNames() {}
+
+    /// @param world has its roles, and has not started
+    static void install(Programs programs, World world) {
+        var names = NameService.of(world);
+        programs.aliases()
+                .forEach((alias, hosts) ->
+                        names.add(
+                                alias,
+                                hosts.stream().map(NodeId::new).map(world::node).toList(),
+                                world::plays));
+        for (var host : programs.hosts()) {
+            programs.whole(host)
+                    .forward()
+                    .orElse(Map.of())
+                    .forEach((port, target) ->
+                            names.stack(world.node(new NodeId(host)))
+                                    .forward(ForwardedPort.parse(port, target)));
+        }
+    }
+}
