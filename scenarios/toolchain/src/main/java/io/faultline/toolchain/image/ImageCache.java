@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 record ImageCache(Path directory) {
 
     /// The number changes with the format of the index and the rules for applying layers.
-    private static final String NAME = "images-1";
+    private static final String NAME = "images-2";
 
     private static final String WAITING = "waiting for another command that fetches the same image";
     private static final String INDEX = "index";
@@ -150,7 +150,7 @@ record ImageCache(Path directory) {
         return new Image(
                 id.text(),
                 Optional.empty(),
-                ImageConfig.of(index.configuration()),
+                index.config(),
                 entry(id).resolve(CONTENTS),
                 index.entries());
     }

@@ -38,9 +38,8 @@ public record ImageConfig(
         volumes = List.copyOf(volumes);
     }
 
-    /// @param configuration the whole configuration blob
-    static ImageConfig of(byte[] configuration) {
-        var json = JsonValue.parse(configuration, "the configuration").get("config");
+    /// @param json the member `config` of an image's configuration
+    static ImageConfig of(JsonValue json) {
         var environment = new LinkedHashMap<String, String>();
         for (var variable : json.get("Env").texts()) {
             int equals = variable.indexOf('=');

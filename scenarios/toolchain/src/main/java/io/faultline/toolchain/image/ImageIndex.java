@@ -8,7 +8,11 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
@@ -17,7 +21,7 @@ import java.util.zip.CRC32C;
 /// ends with a checksum.
 ///
 /// @param sizes of the content files, by number
-record ImageIndex(byte[] configuration, List<ImageEntry> entries, long[] sizes) {
+record ImageIndex(ImageConfig config, List<ImageEntry> entries, long[] sizes) {
 
     /// The size of a content file that no entry uses.
     static final long DELETED = -1;
@@ -25,16 +29,16 @@ record ImageIndex(byte[] configuration, List<ImageEntry> entries, long[] sizes) 
     void write(Path file) throws IOException {
         var bytes = new ByteArrayOutputStream();
         var out = new DataOutputStream(bytes);
-        write(out, configuration);
+        write(out, config);
         out.writeInt(entries.size());
         for (var entry : entries) {
-            write(out, entry.path().getBytes(StandardCharsets.UTF_8));
+            write(out, entry.path());
             out.writeByte(entry.type().ordinal());
             out.writeInt(entry.mode());
             out.writeInt(entry.uid());
             out.writeInt(entry.gid());
             out.writeLong(entry.modified());
-            write(out, entry.target().getBytes(StandardCharsets.UTF_8));
+            write(out, entry.target());
         }
         out.writeInt(sizes.length);
         for (long size : sizes) {
@@ -57,8 +61,7 @@ record ImageIndex(byte[] configuration, List<ImageEntry> entries, long[] sizes) 
         if (length <= 0 || in.getInt(length) != checksum(bytes, length)) {
             return Optional.empty();
         }
-        var configuration = new byte[in.getInt()];
-        in.get(configuration);
+        var config = config(in);
         var types = ImageEntry.Type.values();
         var entries = new ImageEntry[in.getInt()];
         Arrays.setAll(
@@ -74,7 +77,7 @@ record ImageIndex(byte[] configuration, List<ImageEntry> entries, long[] sizes) 
                                 text(in)));
         var sizes = new long[in.getInt()];
         in.asLongBuffer().get(sizes);
-        return Optional.of(new ImageIndex(configuration, List.of(entries), sizes));
+        return Optional.of(new ImageIndex(config, List.of(entries), sizes));
     }
 
     /// Whether every content file exists and has its size.
@@ -90,7 +93,94 @@ record ImageIndex(byte[] configuration, List<ImageEntry> entries, long[] sizes) 
         return true;
     }
 
-    private static void write(DataOutputStream out, byte[] bytes) throws IOException {
+    private static void write(DataOutputStream out, ImageConfig config) throws IOException {
+        write(out, config.entrypoint());
+        write(out, config.command());
+        write(out, config.environment().keySet());
+        for (var value : config.environment().values()) {
+            write(out, value);
+        }
+        write(out, config.user());
+        write(out, config.workingDirectory());
+        write(out, config.stopSignal().orElse(""));
+        out.writeInt(config.exposedPorts().size());
+        for (int port : config.exposedPorts()) {
+            out.writeInt(port);
+        }
+        write(out, config.volumes());
+        out.writeBoolean(config.healthCheck().isPresent());
+        if (config.healthCheck().isPresent()) {
+            var check = config.healthCheck().get();
+            write(out, check.test());
+            for (var time :
+                    List.of(
+                            check.interval(),
+                            check.timeout(),
+                            check.startPeriod(),
+                            check.startInterval())) {
+                out.writeLong(time.orElse(Duration.ZERO).toNanos());
+            }
+            out.writeInt(check.retries().orElse(0));
+        }
+    }
+
+    private static ImageConfig config(ByteBuffer in) {
+        var entrypoint = texts(in);
+        var command = texts(in);
+        var environment = new LinkedHashMap<String, String>();
+        for (var name : texts(in)) {
+            environment.put(name, text(in));
+        }
+        var user = text(in);
+        var workingDirectory = text(in);
+        var signal = text(in);
+        var ports = new ArrayList<Integer>();
+        for (int count = in.getInt(); count > 0; count--) {
+            ports.add(in.getInt());
+        }
+        return new ImageConfig(
+                entrypoint,
+                command,
+                environment,
+                user,
+                workingDirectory,
+                signal.isEmpty() ? Optional.empty() : Optional.of(signal),
+                ports,
+                texts(in),
+                in.get() == 0
+                        ? Optional.empty()
+                        : Optional.of(
+                                new HealthCheck(
+                                        texts(in),
+                                        time(in),
+                                        time(in),
+                                        time(in),
+                                        time(in),
+                                        Optional.of(in.getInt()).filter(it -> it > 0))));
+    }
+
+    private static Optional<Duration> time(ByteBuffer in) {
+        long nanos = in.getLong();
+        return nanos == 0 ? Optional.empty() : Optional.of(Duration.ofNanos(nanos));
+    }
+
+    private static void write(DataOutputStream out, Collection<String> texts) throws IOException {
+        out.writeInt(texts.size());
+        for (var text : texts) {
+            write(out, text);
+        }
+    }
+
+    private static List<String> texts(ByteBuffer in) {
+        var texts = new ArrayList<String>();
+        for (int count = in.getInt(); count > 0; count--) {
+            texts.add(text(in));
+        }
+        return texts;
+    }
+
+    private static void write(DataOutputStream out, String text) throws IOException {
+        var bytes = text.getBytes(StandardCharsets.UTF_8);
         out.writeInt(bytes.length);
         out.write(bytes);
     }

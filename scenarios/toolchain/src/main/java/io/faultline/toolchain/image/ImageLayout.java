@@ -33,24 +33,28 @@ abstract class ImageLayout implements Manifest.Source {
                     "it has neither manifest.json nor index.json, so it is incomplete or not an"
                             + " image; create it with 'docker save', not 'docker export'");
         }
-        var index = document(OCI_INDEX);
-        var candidates = Manifest.candidates(JsonValue.parse(index, OCI_INDEX));
-        var tagged = candidates.stream().filter(it -> !it.tag().isEmpty()).toList();
-        if (tagged.stream().map(Descriptor::tag).distinct().count() > 1
-                && tagged.stream().map(Descriptor::digest).distinct().count() > 1) {
-            throw several(tagged.stream().map(Descriptor::tag).toList());
-        }
-        var untagged =
-                candidates.stream()
-                        .filter(it -> it.platform().architecture().isEmpty())
-                        .map(it -> it.digest().text())
-                        .distinct()
-                        .toList();
-        if (tagged.isEmpty() && untagged.size() > 1) {
-            throw several(untagged);
-        }
-        var chosen = (tagged.isEmpty() ? candidates : tagged).getFirst();
+        var chosen =
+                onlyImage(Manifest.candidates(JsonValue.parse(document(OCI_INDEX), OCI_INDEX)));
         return Manifest.select(chosen.verified(manifest(chosen)), this).open(this, limits);
+    }
+
+    /// Untagged entries beside a tagged one are its former versions, and entries that differ only
+    /// in their platform are one image.
+    private static Descriptor onlyImage(List<Descriptor> candidates) {
+        var tagged = candidates.stream().filter(it -> !it.tag().isEmpty()).toList();
+        var images = tagged.isEmpty() ? candidates : tagged;
+        var first = images.getFirst();
+        var rivals =
+                images.stream()
+                        .filter(it ->
+                                !it.tag().equals(first.tag())
+                                        || it.platform().equals(first.platform()))
+                        .toList();
+        if (rivals.stream().anyMatch(it -> !it.digest().equals(first.digest()))) {
+            throw several(
+                    rivals.stream().map(it -> it.tag().isEmpty() ? "untagged" : it.tag()).toList());
+        }
+        return first;
     }
 
     private PackedImage dockerImage() throws IOException {

@@ -111,6 +111,6 @@ final class LayerUnpacker {
                 Files.delete(contents.resolve(Integer.toString(number)));
             }
         }
-        return new ImageIndex(image.configuration(), entries, kept);
+        return new ImageIndex(image.config(), entries, kept);
     }
 }

@@ -13,7 +13,8 @@ final class PackedImage {
         InputStream open() throws IOException;
     }
 
-    private final byte[] configuration;
+    private final Digest id;
+    private final ImageConfig config;
     private final List<Layer> layers;
     private final List<Digest> diffIds;
 
@@ -31,7 +32,7 @@ final class PackedImage {
         if (layers.size() > ImageLimits.LAYERS) {
             throw ImageLimits.exceeded("the number of layers", "" + ImageLimits.LAYERS);
         }
-        this.configuration = configuration.clone();
+        id = Digest.of(configuration);
         this.layers = List.copyOf(layers);
         diffIds = json.get("rootfs").get("diff_ids").texts().stream().map(Digest::new).toList();
         if (diffIds.size() != layers.size()) {
@@ -40,15 +41,15 @@ final class PackedImage {
                             + " %s",
                     layers.size(), diffIds.size());
         }
-        ImageConfig.of(configuration);
+        config = ImageConfig.of(json.get("config"));
     }
 
     Digest id() {
-        return Digest.of(configuration);
+        return id;
     }
 
-    byte[] configuration() {
-        return configuration.clone();
+    ImageConfig config() {
+        return config;
     }
 
     List<Layer> layers() {

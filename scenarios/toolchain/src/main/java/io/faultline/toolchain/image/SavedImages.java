@@ -2,6 +2,7 @@ package io.faultline.toolchain.image;
 
 import io.faultline.toolchain.Directories;
 import io.faultline.toolchain.FileHashes;
+import io.faultline.toolchain.FileStamp;
 
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -24,14 +25,17 @@ record SavedImages(ImageCache cache, ImageLimits limits, Consumer<String> progre
         if (!Files.isReadable(path)) {
             throw ImageException.of("%s is not readable; change its permissions", path);
         }
-        var key = "saved " + (Files.isDirectory(path) ? hashOfDirectory(path) : hash(path));
+        var stamp = FileStamp.of(path);
+        var key =
+                Files.isDirectory(path) ? directoryKey(path.toRealPath()) : "archive " + hash(path);
         var known = cache.findByKey(key);
         if (known.isPresent()) {
             return known.get();
         }
         progress.accept("unpacking the image " + path.getFileName());
-        return cache.remember(
-                key, Files.isDirectory(path) ? add(new DirectoryLayout(path)) : loadArchive(path));
+        var image = Files.isDirectory(path) ? add(new DirectoryLayout(path)) : loadArchive(path);
+        // If it was replaced in the meantime, the key is that of another image.
+        return stamp.equals(FileStamp.of(path)) ? cache.remember(key, image) : image;
     }
 
     private String hash(Path file) throws IOException {
@@ -39,18 +43,19 @@ record SavedImages(ImageCache cache, ImageLimits limits, Consumer<String> progre
         return FileHashes.sha256(file);
     }
 
-    private String hashOfDirectory(Path directory) throws IOException {
-        // This refuses a directory that is no image, before all its files are read.
-        new DirectoryLayout(directory).image(limits);
-        var hashes = new StringBuilder();
+    /// The hashes make a damaged blob fail, even if its image is cached.
+    private String directoryKey(Path directory) throws IOException {
+        var key =
+                new StringBuilder(
+                        "directory " + new DirectoryLayout(directory).image(limits).id() + "\n");
         for (var file :
                 Directories.files(directory).stream()
                         .filter(Files::isRegularFile)
                         .sorted()
                         .toList()) {
-            hashes.append(directory.relativize(file)).append(' ').append(hash(file)).append('\n');
+            key.append(directory.relativize(file)).append(' ').append(hash(file)).append('\n');
         }
-        return FileHashes.sha256(hashes.toString());
+        return key.toString();
     }
 
     private Image loadArchive(Path file) throws IOException {

@@ -175,10 +175,10 @@ class SavedImagesTest {
     }
 
     @Test
-    void aDisabledHealthCheckIsNone() {
-        assertThat(
-                        ImageConfig.of(image.healthCheck(Duration.ZERO, "NONE").configuration())
-                                .healthCheck())
+    void aDisabledHealthCheckIsNone() throws IOException {
+        image.healthCheck(Duration.ZERO, "NONE");
+
+        assertThat(fixture.load(TestImage.tar(image.dockerFiles())).config().healthCheck())
                 .isEmpty();
     }
 
@@ -198,6 +198,20 @@ class SavedImagesTest {
                         "unpacking the image oci",
                         "unpacking the image app.tar",
                         "unpacking the image oci");
+    }
+
+    @Test
+    void aChangeIsNoticedBehindALinkToADirectory() throws IOException {
+        var directory = image.writeDirectory(fixture.root.resolve("elsewhere"));
+        Files.createSymbolicLink(fixture.project.resolve("oci"), directory);
+        fixture.resolve("./oci");
+
+        image.command("new").writeDirectory(directory);
+        assertThat(fixture.resolve("./oci").id()).isEqualTo(image.id());
+        Files.writeString(
+                directory.resolve(TestImage.blobPath(image.blobs().getLast())), "damaged");
+        assertThatThrownBy(() -> fixture.resolve("./oci"))
+                .hasMessageContaining("does not match its digest");
     }
 
     @Test
