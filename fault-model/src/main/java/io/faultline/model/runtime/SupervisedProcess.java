@@ -43,6 +43,12 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
     private Supervisor supervisor;
     private Optional<SocketFilter> filter = Optional.empty();
     private boolean tracesCalls;
+
+    /// Whether it is a container in its first start. Entry points do not sync their set-up, so the
+    /// host does whenever the container listens on more [#ports] than before.
+    private boolean isSettingUp;
+
+    private int ports;
     private Executables executables = Executables.NONE;
 
     SupervisedProcess(String name, World world, NativeSpec spec) {
@@ -79,6 +85,7 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
             disks.completeBeforeCopy(spec.node().name(), files::copyAll);
             spec.setup().ifPresent(this::restore);
         }
+        isSettingUp = start == 1 && launch.first().container().isPresent();
         FileTree.empty(memory);
         platform = new NativePlatform(this, spec.stepTime());
         filter =
@@ -146,6 +153,10 @@ class SupervisedProcess extends HostedProcess implements Upgradable {
 
     void idle() {
         filter.ifPresent(SocketFilter::idle);
+        if (isSettingUp && network().listening().size() > ports) {
+            ports = network().listening().size();
+            disk().forceAll(_ -> {});
+        }
     }
 
     void traceCalls() {

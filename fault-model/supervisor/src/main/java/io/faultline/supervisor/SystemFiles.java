@@ -92,12 +92,23 @@ final class SystemFiles {
 
     /// The devices and generated files in a directory of the host's disk.
     List<String> namesIn(String directory) {
-        return Stream.of(DEVICES, FILES.keySet(), defaults.keySet())
+        return Stream.of(
+                        DEVICES,
+                        FILES.keySet().stream().filter(this::isSystemFile).toList(),
+                        defaults.keySet())
                 .flatMap(Collection::stream)
                 .filter(it ->
                         it.startsWith(directory + "/") && it.lastIndexOf('/') == directory.length())
                 .map(it -> it.substring(directory.length() + 1))
                 .toList();
+    }
+
+    /// A container has only the files in `/etc` that its image and the engine provide.
+    private boolean isSystemFile(String name) {
+        return FILES.containsKey(name)
+                && (!kernel.mounts().isContainer()
+                        || isVirtual(name)
+                        || FILES.get(name) == SystemFile.ETC_HOSTNAME);
     }
 
     String bootId() {
@@ -161,7 +172,7 @@ final class SystemFiles {
     }
 
     private Optional<OpenFileDescription> generated(GuestProcess process, String name) {
-        if (defaults.containsKey(name) || FILES.containsKey(name)) {
+        if (defaults.containsKey(name) || isSystemFile(name)) {
             return Optional.of(
                     new GeneratedFile(
                             defaults.containsKey(name)
@@ -207,7 +218,7 @@ final class SystemFiles {
         ErrnoException.failIf(name.equals("/dev/tty"), Errno.ENXIO);
         var parent = name.substring(0, name.lastIndexOf('/'));
         ErrnoException.failIf(
-                (FILES.containsKey(parent) || DEVICES.contains(parent))
+                (isSystemFile(parent) || DEVICES.contains(parent))
                         && !kernel.files().exists(location),
                 Errno.ENOTDIR);
         if (!isVirtual(name) || kernel.files().exists(location)) {

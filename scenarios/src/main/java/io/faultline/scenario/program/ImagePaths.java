@@ -33,7 +33,7 @@ public record ImagePaths(BiFunction<String, Place, String> change) {
     private Yaml image(Yaml given) {
         var image =
                 given instanceof Scalar name
-                        ? new Mapping(name.place(), List.of()).with(NAME, name)
+                        ? new Mapping(name.place(), List.of()).completed(NAME, name)
                         : given;
         if (!(image instanceof Mapping full)
                 || !(full.get(NAME).orElse(null) instanceof Scalar(var place, var name, _))) {
@@ -46,9 +46,10 @@ public record ImagePaths(BiFunction<String, Place, String> change) {
                     new Scalar(
                             place, ImageStore.isPath(path) ? path : "./" + path, Yaml.Type.TEXT));
         }
-        return full.get(LOCK).orElse(new Scalar(place, ImageSettings.LOCK_FILE, Yaml.Type.TEXT))
-                        instanceof Scalar lock
-                ? full.with(
+        var locked =
+                full.completed(LOCK, new Scalar(place, ImageSettings.LOCK_FILE, Yaml.Type.TEXT));
+        return locked.get(LOCK).orElseThrow() instanceof Scalar lock
+                ? locked.with(
                         LOCK,
                         new Scalar(
                                 lock.place(),

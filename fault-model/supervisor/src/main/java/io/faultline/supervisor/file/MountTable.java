@@ -97,6 +97,10 @@ public final class MountTable {
         caller = credentials;
     }
 
+    public boolean isContainer() {
+        return files.isContainer();
+    }
+
     public Credentials caller() {
         return caller;
     }
