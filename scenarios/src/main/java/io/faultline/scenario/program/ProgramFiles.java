@@ -6,6 +6,7 @@ import io.faultline.model.Shorthand;
 import io.faultline.scenario.format.Literal;
 import io.faultline.supervisor.file.Installations;
 
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -49,14 +50,21 @@ public record ProgramFiles(
 
     /// Why a program would not find the text of a name; empty if it would.
     public Optional<String> mistakeIn(String name, ProgramSettings settings) {
-        if (texts.keySet().stream().anyMatch(it -> it.contains("\0"))) {
-            return Optional.of("a file name must not contain a null character")
-                    .filter(_ -> name.contains("\0"));
+        if (name.contains("\0")) {
+            return Optional.of("a file name must not contain a null character");
         }
         if (settings.image().isPresent()) {
             return Optional.empty(); // Its directories are known only once it is unpacked.
         }
-        boolean isCommand = settings.command().isPresent();
+        try {
+            return mistakeIn(name, settings.command().isPresent());
+        } catch (InvalidPathException _) {
+            return Optional
+                    .empty(); // The locale of this JVM cannot encode a name, but a worker's can.
+        }
+    }
+
+    private Optional<String> mistakeIn(String name, boolean isCommand) {
         var directory = Path.of(isCommand ? CommandProgram.DIRECTORY : "/");
         var path = directory.resolve(name).normalize();
         if (directory.startsWith(path)
