@@ -38,6 +38,7 @@ public final class FormerDefaults {
                             added(Swim.class, "members", "partitions"),
                             added(Gossip.class, "members", "partitions"),
                             added(Fixed.class, "placement"),
+                            added(Scenario.class, "compose"),
                             added(Scenario.class, "programs"),
                             added(Scenario.class, "clients"),
                             added(Scenario.class, "roles"),

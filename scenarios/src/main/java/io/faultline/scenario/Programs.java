@@ -3,6 +3,8 @@ package io.faultline.scenario;
 import io.faultline.model.RecordCopier;
 import io.faultline.model.RemainingKeys;
 import io.faultline.model.Setting;
+import io.faultline.model.runtime.HostPolicies;
+import io.faultline.model.runtime.RestartOn;
 import io.faultline.model.runtime.disk.FileSystemModel;
 import io.faultline.model.runtime.net.Alias;
 import io.faultline.scenario.client.LoadProfile;
@@ -195,6 +197,22 @@ public record Programs(
     @Override
     public Optional<LoadProfile> load(Phases phases, long seed) {
         return varyLoad.filter(isOn -> isOn).map(_ -> LoadProfile.of(seed, phases.chaos()));
+    }
+
+    @Override
+    public boolean restarts(String host, int exitCode) {
+        return restarts(host)
+                && whole(host).restartOn().orElse(RestartOn.EXIT).includes(exitCode)
+                && !(exitCode == 0 && isOneShot(host));
+    }
+
+    /// Whether another program waits for its completion, after which it does not start again.
+    private boolean isOneShot(String host) {
+        return programs.values().stream()
+                .flatMap(it -> it.dependsOn().orElse(List.of()).stream())
+                .anyMatch(it ->
+                        it.awaited() == HostPolicies.Condition.COMPLETED
+                                && hosts(it.program()).contains(host));
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.faultline.model.program.Program;
 import io.faultline.model.workload.Workload;
 import io.faultline.report.diagnosis.QuorumLoss;
 import io.faultline.scenario.client.Clients;
+import io.faultline.scenario.compose.ComposeSettings;
 import io.faultline.scenario.format.Literal;
 import io.faultline.scenario.format.Pattern;
 
@@ -31,6 +32,8 @@ import java.util.stream.Stream;
 /// A scenario file as data: a system, what goes wrong with it, and what is expected of it then.
 ///
 /// The order of the components is the order in which a scenario is written.
+///
+/// @param compose empty in a parsed scenario, whose `programs` include the Compose services
 public record Scenario(
         @Setting("the version of this format: faultline/v2 for new files") String apiVersion,
         @Setting("the name of the scenario: letters, digits, dots, dashes and underscores")
@@ -39,6 +42,10 @@ public record Scenario(
                 Optional<String> about,
         @Setting(value = "the seed of all random numbers", byDefault = "1") long seed,
         @Setting("parameters, which other settings refer to as $name") Map<String, Literal> params,
+        @Setting(
+                        "the Compose files whose services become programs, which entries under"
+                                + " programs override; default: none")
+                Optional<ComposeSettings> compose,
         @Setting(
                         "the unmodified applications that form the system under test; each runs on"
                                 + " a host named after it; default: none")

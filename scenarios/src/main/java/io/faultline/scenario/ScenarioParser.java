@@ -3,6 +3,7 @@ package io.faultline.scenario;
 import io.faultline.scenario.check.PermanentCrashWarning;
 import io.faultline.scenario.check.ScenarioChecks;
 import io.faultline.scenario.client.ClientDefaults;
+import io.faultline.scenario.compose.ComposePrograms;
 import io.faultline.scenario.format.Binder;
 import io.faultline.scenario.format.DataFiles;
 import io.faultline.scenario.format.FormatVersion;
@@ -45,9 +46,12 @@ public final class ScenarioParser {
                     .map(RecordComponent::getName)
                     .toList();
 
-    /// The names that a parameter must not have. Released scenarios may have one called `clients`.
+    /// The names that a parameter must not have. Released scenarios may have one called `clients`
+    /// or `compose`.
     private static final List<String> RESERVED =
-            KEYS.stream().filter(key -> !key.equals("clients")).toList();
+            KEYS.stream()
+                    .filter(key -> !List.of("clients", ComposePrograms.KEY).contains(key))
+                    .toList();
 
     /// Resolves the former keys of renamed settings.
     public static final FormerKeys FORMER_KEYS = new FormerKeys(Scenario.class);
@@ -126,10 +130,7 @@ public final class ScenarioParser {
         var version = version(filled);
         var binder = new Binder(problems, inputs, version);
         var preset = Presets.fill(filled, inputs);
-        var system =
-                version.isNewest()
-                        ? ClientDefaults.fill(new ProgramPaths(inputs).fill(preset))
-                        : preset;
+        var system = version.isNewest() ? withPrograms(preset, inputs) : preset;
         var whole = withRoundTrips(system, inputs, problems);
         var scenario = binder.bind(Scenario.class, ofToday(whole, version), "scenario");
         new ScenarioChecks(binder.bindings(), vocabulary, problems).check();
@@ -144,6 +145,15 @@ public final class ScenarioParser {
                 Presets.given(filled, folder),
                 changed,
                 folder);
+    }
+
+    /// Errors in a Compose project end the parsing, because its missing programs would cause more.
+    private static Mapping withPrograms(Mapping scenario, DataFiles inputs) {
+        var composed =
+                new ComposePrograms(inputs, System.getenv())
+                        .fill(scenario)
+                        .orElseThrow(() -> ScenarioException.invalid(inputs.problems()));
+        return ClientDefaults.fill(new ProgramPaths(inputs).fill(composed));
     }
 
     /// The version of the format that a file is of; the newest if it says none that there is.

@@ -150,7 +150,8 @@ public final class ScenarioSchema {
                 "anyOf",
                 List.of(
                         Map.of("required", List.of("topology")),
-                        Map.of("required", List.of("programs"))));
+                        Map.of("required", List.of("programs")),
+                        Map.of("required", List.of("compose"))));
     }
 
     /// A scenario with clients may leave out its phases, and name its servers without a list.

@@ -49,8 +49,13 @@ public sealed interface SystemUnderTest
         return Optional.empty();
     }
 
-    /// Whether a host runs a program that is started again after it exits.
+    /// Whether a host runs a program that is started again after it fails.
     default boolean restarts(String host) {
+        return false;
+    }
+
+    /// Whether a host runs a program that is started again after it exits with this code.
+    default boolean restarts(String host, int exitCode) {
         return false;
     }
 

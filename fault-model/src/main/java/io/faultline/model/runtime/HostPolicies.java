@@ -32,10 +32,13 @@ public record HostPolicies(Map<NodeId, Policy> policies) implements Part {
 
     /// The settings of one host.
     public record Policy(
-            CpuSettings cpu, Optional<HealthCheck> healthCheck, List<Awaited> dependencies) {
+            CpuSettings cpu,
+            Optional<HealthCheck> healthCheck,
+            List<Awaited> dependencies,
+            RestartOn restartOn) {
 
         private static final Policy NONE =
-                new Policy(CpuSettings.FREE, Optional.empty(), List.of());
+                new Policy(CpuSettings.FREE, Optional.empty(), List.of(), RestartOn.EXIT);
     }
 
     @Override

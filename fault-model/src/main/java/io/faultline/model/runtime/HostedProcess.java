@@ -376,7 +376,7 @@ abstract class HostedProcess extends Guest {
         } else if (unhealthy.isPresent()) {
             annotate(exit, new HealthRestart(unhealthy.get().reason));
             startIn(unhealthy.get().delay.toNanos());
-        } else {
+        } else if (HostPolicies.of(world, lifetime.node).restartOn().includes(code)) {
             lifetime.restartAfter.ifPresent(time -> startIn(time.toNanos()));
         }
     }

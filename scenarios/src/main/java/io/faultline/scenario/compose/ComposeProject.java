@@ -4,6 +4,7 @@ import io.faultline.scenario.format.Place;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// A Compose project as `docker compose config` resolves it. [ComposeReader] reads one.
@@ -12,6 +13,7 @@ import java.util.Optional;
 /// @param directory the absolute base of the relative paths in its files
 /// @param files the Compose files in the order of merging, with an override file that was found
 /// @param services those of the active profiles, in the order of the files
+/// @param builders the service that builds an image, by the name of the image; it need not run
 /// @param processVariables the variables whose values came from the process's environment
 /// @param unsetVariables the variables that the services use without a value; they read as empty
 public record ComposeProject(
@@ -19,6 +21,7 @@ public record ComposeProject(
         Path directory,
         List<Path> files,
         List<ComposeService> services,
+        Map<String, String> builders,
         List<String> processVariables,
         List<UnsetVariable> unsetVariables) {
 

@@ -19,6 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -106,8 +107,19 @@ public final class ComposeReader {
                 directory,
                 files,
                 services,
+                builders(all, name),
                 variables.usedFromProcess(),
                 variables.unset().stream().filter(it -> used.contains(it.place())).toList());
+    }
+
+    private Map<String, String> builders(Mapping services, String project) {
+        var builders = new TreeMap<String, String>();
+        for (var service : services.entries()) {
+            if (Trees.find(service.value(), "build").isPresent()) {
+                builders.putIfAbsent(ServiceReader.image(project, service, values), service.name());
+            }
+        }
+        return Collections.unmodifiableMap(builders);
     }
 
     private String name(List<Path> files, Path directory, Variables variables) {

@@ -52,13 +52,17 @@ public record ComposeSelection(
         return names.stream().map(directory::resolve).filter(Files::isRegularFile).findFirst();
     }
 
+    static boolean hasDefaultName(Path file) {
+        return DEFAULT_NAMES.contains(String.valueOf(file.getFileName()));
+    }
+
     Path directory() {
         return ComposeLoader.directoryOf(files.getFirst());
     }
 
     List<Path> allFiles(Variables variables) {
         var file = files.getFirst();
-        if (!findsOverride || !DEFAULT_NAMES.contains(String.valueOf(file.getFileName()))) {
+        if (!findsOverride || !hasDefaultName(file)) {
             return files;
         }
         var separator = variables.get("COMPOSE_PATH_SEPARATOR").orElse(File.pathSeparator);

@@ -39,6 +39,7 @@ public record ComposeService(
         Optional<String> user,
         Optional<String> workingDir,
         Optional<String> stopSignal,
+        boolean hasInit,
         List<String> aliases,
         int replicas,
         List<UnsupportedKey> unsupported,

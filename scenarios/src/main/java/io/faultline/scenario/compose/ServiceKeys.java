@@ -18,14 +18,15 @@ final class ServiceKeys {
 
     private static final List<String> APPLIED =
             words(
-                    "image build command entrypoint environment env_file volumes secrets configs"
-                            + " depends_on links healthcheck restart user working_dir stop_signal"
-                            + " container_name hostname domainname scale deploy profiles extends");
+                    "image build init command entrypoint environment env_file volumes secrets"
+                        + " configs depends_on links healthcheck restart user working_dir"
+                        + " stop_signal container_name hostname domainname scale deploy profiles"
+                        + " extends");
 
     static final List<String> WITHOUT_EFFECT =
             words(
                     "annotations attach cgroup_parent develop expose isolation label_file labels"
-                            + " logging mem_reservation networks oom_score_adj ports pull_policy"
+                            + " logging mem_reservation networks oom_score_adj ports"
                             + " pull_refresh_after");
 
     private static final List<String> DEPLOY =
@@ -50,10 +51,14 @@ final class ServiceKeys {
                     noted(
                             "cap_add cap_drop cgroup privileged security_opt userns_mode",
                             "a host has the default privileges"),
+                    new Rule(
+                            words("pull_policy"),
+                            "an image that no service builds is pulled once if it is missing",
+                            false,
+                            List.of("missing", "if_not_present", "build")),
                     noted("read_only", "the root file system is writable"),
                     noted("tmpfs", "its files survive a restart"),
                     noted("stdin_open tty", "a program has no terminal and no input"),
-                    noted("init", "the entry point itself is process 1"),
                     noted("stop_grace_period", "each fault has its own grace period"),
                     noted(
                             "dns dns_opt dns_search external_links extra_hosts",
@@ -70,7 +75,11 @@ final class ServiceKeys {
                             "each host has its own network stack",
                             "bridge",
                             "default"),
-                    refused("ipc pid uts", "hosts share no namespaces", "private", "shareable"),
+                    new Rule(
+                            words("ipc pid uts"),
+                            "hosts share no namespaces",
+                            false,
+                            List.of("private", "shareable")),
                     refused("volumes_from", "hosts share no files"),
                     refused(
                             "deploy.resources.reservations.devices device_cgroup_rules devices"

@@ -52,8 +52,9 @@ record ServiceReader(
                 Trees.find(service, "build")
                         .map(it ->
                                 new Build(values.text(it, "context").orElse(directory.toString())));
-        var image = text(service, "image");
-        if (image.isEmpty() && build.isEmpty() && service.get("provider").isEmpty()) {
+        if (text(service, "image").isEmpty()
+                && build.isEmpty()
+                && service.get("provider").isEmpty()) {
             values.problems().add(place, "service '%s' needs an image or a build".formatted(name));
         }
         var environment = new LinkedHashMap<String, String>();
@@ -63,7 +64,7 @@ record ServiceReader(
         return new ComposeService(
                 name,
                 place,
-                image.orElse((projectName + "-" + name).toLowerCase(Locale.ROOT)),
+                image(projectName, entry, values),
                 build,
                 words(service, "entrypoint"),
                 words(service, "command"),
@@ -76,12 +77,20 @@ record ServiceReader(
                 text(service, "user"),
                 text(service, "working_dir"),
                 text(service, "stop_signal"),
+                values.flag(service, "init").orElse(false),
                 aliases(name, service),
                 values.count(service, "deploy", "replicas")
                         .or(() -> values.count(service, "scale"))
                         .orElse(1),
                 List.copyOf(unsupported),
                 service);
+    }
+
+    /// Compose names an image that it builds after the project and the service.
+    static String image(String project, Entry service, Values values) {
+        return values.text(service.value(), "image")
+                .filter(it -> !it.isEmpty())
+                .orElse((project + "-" + service.name()).toLowerCase(Locale.ROOT));
     }
 
     private Optional<String> text(Yaml service, String key) {
@@ -137,9 +146,10 @@ record ServiceReader(
 
     private static List<Integer> range(String text) {
         var ends = text.split("-", 2);
-        int first = Values.count(ends[0]);
-        int last = Values.count(ends[ends.length - 1]);
-        if (first > last || last > HIGHEST_PORT) {
+        boolean isValid = Stream.of(ends).allMatch(it -> it.matches("[0-9]{1,5}"));
+        int first = isValid ? Integer.parseInt(ends[0]) : 0;
+        int last = isValid ? Integer.parseInt(ends[ends.length - 1]) : 0;
+        if (!isValid || first > last || last > HIGHEST_PORT) {
             throw new IllegalArgumentException(
                     "'%s' is not a port or a range of ports".formatted(text));
         }

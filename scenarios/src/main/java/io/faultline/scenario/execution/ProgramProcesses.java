@@ -10,6 +10,7 @@ import io.faultline.model.runtime.InitSteps;
 import io.faultline.model.runtime.NativeLaunch;
 import io.faultline.model.runtime.NativeSpec;
 import io.faultline.model.runtime.ProcessSpec;
+import io.faultline.model.runtime.RestartOn;
 import io.faultline.model.runtime.SetupResult;
 import io.faultline.model.runtime.cpu.CpuSettings;
 import io.faultline.model.runtime.disk.FileSystemModel;
@@ -81,7 +82,8 @@ record ProgramProcesses(
                                         .map(other ->
                                                 new HostPolicies.Awaited(
                                                         new NodeId(other), it.awaited())))
-                        .toList());
+                        .toList(),
+                settings.restartOn().orElse(RestartOn.EXIT));
     }
 
     /// Empty for a host that runs a Java program.

@@ -342,7 +342,14 @@ public final class Binder {
     private static boolean isShort(Class<?> type, Yaml node) {
         return type.isAnnotationPresent(Shorthand.class)
                 && (node instanceof Sequence && !isShortScalar(type)
-                        || node instanceof Scalar && isShortScalar(type));
+                        || node instanceof Scalar
+                                && (isShortScalar(type) || isShortOneOrMore(type)));
+    }
+
+    private static boolean isShortOneOrMore(Class<?> type) {
+        var name = type.getAnnotation(Shorthand.class).value();
+        return Component.of(type).stream()
+                .anyMatch(it -> it.name().equals(name) && it.mayBeScalar());
     }
 
     private static boolean isShortScalar(Class<?> type) {

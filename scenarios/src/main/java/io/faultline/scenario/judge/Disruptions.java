@@ -73,7 +73,7 @@ final class Disruptions {
                 .filter(it -> !clients.contains(it))
                 .forEach(it -> intervals.add(new Interval(0, firstStarts.get(it))));
         for (var exit : List.copyOf(exited.values())) {
-            if (system.restarts(exit.actor())) {
+            if (system.restarts(exit.actor(), code(exit))) {
                 restarted(exit.actor(), end);
             } else if (hasClosedPort(exit) && !clients.contains(exit.actor())) {
                 intervals.add(new Interval(exit.time().nanos(), end));

@@ -9,6 +9,7 @@ import io.faultline.model.observation.ProgramObserved.ProgramHealthy;
 import io.faultline.model.runtime.HostPolicies;
 import io.faultline.model.runtime.NativeLaunch;
 import io.faultline.model.runtime.NativeSpec;
+import io.faultline.model.runtime.RestartOn;
 import io.faultline.model.runtime.UnsupportedInSimulation;
 import io.faultline.model.runtime.cpu.CpuSettings;
 import io.faultline.scenario.worker.JvmCommand;
@@ -155,7 +156,8 @@ record FirstStart(ProgramSettings settings, String host, Optional<Instant> start
                     new HostPolicies(
                             Map.of(
                                     node,
-                                    new HostPolicies.Policy(CpuSettings.FREE, check, List.of())));
+                                    new HostPolicies.Policy(
+                                            CpuSettings.FREE, check, List.of(), RestartOn.EXIT)));
             try (var setup = new SetupSimulation(List.of(spec), policies)) {
                 boolean isUsable =
                         settles(setup, node, check.isPresent())

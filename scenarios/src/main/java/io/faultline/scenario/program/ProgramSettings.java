@@ -2,6 +2,7 @@ package io.faultline.scenario.program;
 
 import io.faultline.model.RecordCopier;
 import io.faultline.model.Setting;
+import io.faultline.model.runtime.RestartOn;
 import io.faultline.model.runtime.cpu.CpuSettings;
 import io.faultline.model.runtime.net.Alias;
 import io.faultline.scenario.format.Key;
@@ -92,6 +93,10 @@ public record ProgramSettings(
                             + " default: no restart, but 1s for a service that is a native server,"
                             + " and with healthcheck.restart")
                 Optional<Duration> restartAfter,
+        @Setting(
+                        "the exits after which restartAfter applies: exit for all, or failure for"
+                                + " those with another code than 0; default: exit")
+                Optional<RestartOn> restartOn,
         @Setting(
                         "whether to enable the program's assert statements; default:"
                                 + " programs.enableAssertions")
@@ -267,6 +272,10 @@ public record ProgramSettings(
                 && healthcheck.filter(it -> !it.hasProbe()).isPresent()) {
             throw new IllegalArgumentException(HealthCheckSettings.EITHER);
         }
+        if (restartOn.isPresent() && restartAfter.isEmpty() && like.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "restartOn needs a delay; add restartAfter, as in restartAfter: 1s");
+        }
         if (restartAfter.filter(Duration::isNegative).isPresent()) {
             throw new IllegalArgumentException("restartAfter must not be negative");
         }
@@ -341,6 +350,7 @@ public record ProgramSettings(
                 Optional.empty(),
                 Map.of(),
                 Map.of(),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
@@ -444,6 +454,7 @@ public record ProgramSettings(
                 versions.or(other::versions),
                 starts.or(other::starts),
                 restartAfter.or(other::restartAfter),
+                restartOn.or(other::restartOn),
                 enableAssertions.or(other::enableAssertions),
                 jvmOptions.or(other::jvmOptions),
                 commands.map(own -> with(other.commands.orElse(Map.of()), own)).or(other::commands),

@@ -1,0 +1,144 @@
+package io.faultline.scenario.compose;
+
+import io.faultline.scenario.compose.ComposeService.Mount;
+import io.faultline.scenario.format.DataFiles;
+import io.faultline.scenario.format.Place;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/// Tells the user where a run differs from `docker compose up`, and what reaches it from outside
+/// the project. A difference that would break a service is an error, and any other is a note.
+record ComposeDifferences(ComposeProject project, List<ProgramTree> programs, DataFiles inputs) {
+
+    void report() {
+        var notApplied = new LinkedHashMap<List<String>, List<Occurrence>>();
+        programs.forEach(it -> reportKeys(it, notApplied));
+        notApplied
+                .values()
+                .forEach(all -> {
+                    var key = all.getFirst().key;
+                    note(
+                            key.place(),
+                            "%s of %s is not applied: %s"
+                                    .formatted(
+                                            key.key(),
+                                            all.stream()
+                                                    .map(Occurrence::service)
+                                                    .collect(Collectors.joining(", ")),
+                                            key.reason()));
+                });
+        programs.forEach(this::reportBindMounts);
+        reportSharedMounts();
+    }
+
+    private record Occurrence(String service, UnsupportedKey key) {}
+
+    /// @param notApplied collects the keys that are not refused, so that each gets one note
+    private void reportKeys(ProgramTree program, Map<List<String>, List<Occurrence>> notApplied) {
+        var service = program.service();
+        var mounted = program.mounts().stream().map(Mount::place).toList();
+        var replaced =
+                service.mounts().stream()
+                        .map(Mount::place)
+                        .filter(it -> !mounted.contains(it))
+                        .toList();
+        for (var key : program.runsImage() ? service.unsupported() : List.<UnsupportedKey>of()) {
+            var path = service.name() + "." + key.key();
+            if (replaced.contains(key.place())) {
+                continue;
+            }
+            if (key.isRefused()) {
+                inputs.problems()
+                        .add(
+                                key.place(),
+                                "%s is not supported: %s; in the scenario, add '%s' to compose.exclude to run without it, or '%s' to run without the service"
+                                        .formatted(path, key.reason(), path, service.name()));
+            } else {
+                notApplied
+                        .computeIfAbsent(List.of(key.key(), key.reason()), _ -> new ArrayList<>())
+                        .add(new Occurrence(service.name(), key));
+            }
+        }
+    }
+
+    private void reportBindMounts(ProgramTree program) {
+        var name = program.service().name();
+        for (var mount : program.mounts()) {
+            if (mount.kind() != Mount.Kind.BIND) {
+                continue;
+            }
+            var source = Path.of(mount.source().orElseThrow());
+            if (!program.runsImage()) {
+                note(
+                        mount.place(),
+                        "%s is not mounted, because programs.%s replaces the image"
+                                .formatted(source, program.name()));
+            } else if (!source.startsWith(project.directory())) {
+                note(
+                        mount.place(),
+                        "%s mounts %s from outside the project".formatted(name, source));
+            }
+        }
+    }
+
+    private record Use(ProgramTree program, Mount mount) {}
+
+    private void reportSharedMounts() {
+        var uses = new LinkedHashMap<String, List<Use>>();
+        for (var program : programs) {
+            for (var mount : program.runsImage() ? program.mounts() : List.<Mount>of()) {
+                mount.source()
+                        .ifPresent(it ->
+                                uses.computeIfAbsent(it, _ -> new ArrayList<>())
+                                        .add(new Use(program, mount)));
+            }
+        }
+        uses.forEach((source, all) -> {
+            var users =
+                    all.stream()
+                            .map(Use::program)
+                            .map(it ->
+                                    (it.isReplicated() ? "the replicas of " : "")
+                                            + it.service().name())
+                            .distinct()
+                            .toList();
+            boolean isShared = users.size() > 1 || all.getFirst().program.isReplicated();
+            if (isShared && all.stream().anyMatch(it -> !it.mount.isReadOnly())) {
+                note(
+                        all.getLast().mount.place(),
+                        "%s is not shared by %s: each host has its own copy, and does not see what another writes"
+                                .formatted(source, String.join(", ", users)));
+            }
+        });
+    }
+
+    /// Reported for an invalid project too, because an unset variable often causes its errors.
+    void reportVariables() {
+        var reported = new HashSet<String>();
+        for (var variable : project.unsetVariables()) {
+            if (reported.add(variable.name())) {
+                note(
+                        variable.place(),
+                        "the variable %s is not set, and reads as empty; set it in .env"
+                                .formatted(variable.name()));
+            }
+        }
+        if (!project.processVariables().isEmpty()) {
+            note(
+                    Place.whole(project.files().getFirst().toString()),
+                    "uses these variables of your environment, whose values are stored with the"
+                            + " results: "
+                            + String.join(", ", project.processVariables()));
+        }
+    }
+
+    private void note(Place place, String text) {
+        inputs.remarks().accept(place.problem(text).toString());
+    }
+}

@@ -1,0 +1,183 @@
+package io.faultline.scenario.compose;
+
+import io.faultline.report.text.ShellWords;
+import io.faultline.scenario.format.Binder;
+import io.faultline.scenario.format.DataFiles;
+import io.faultline.scenario.format.Names;
+import io.faultline.scenario.format.Yaml;
+import io.faultline.scenario.format.Yaml.Entry;
+import io.faultline.scenario.format.Yaml.Mapping;
+import io.faultline.scenario.format.Yaml.Scalar;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Replaces the `compose` key in a scenario's YAML tree with one program for each Compose service.
+/// The result refers to no Compose file or variable, so a stored scenario replays without them.
+///
+/// @param inputs locates the scenario file, and collects problems and notes
+/// @param environment the variables of the process
+public record ComposePrograms(DataFiles inputs, Map<String, String> environment) {
+
+    /// The scenario's key.
+    public static final String KEY = "compose";
+
+    private static final String PROGRAMS = "programs";
+
+    /// The name of the program that a service becomes: `My_App` becomes `my-app`.
+    public static String programName(String service) {
+        return ProgramTree.name(service);
+    }
+
+    /// Returns the scenario with the programs, or empty if the Compose project has errors. A
+    /// scenario without `compose` is unchanged.
+    public Optional<Mapping> fill(Mapping scenario) {
+        var given = Trees.find(scenario, KEY);
+        if (given.isEmpty()) {
+            return Optional.of(scenario);
+        }
+        var problems = inputs.problems();
+        int before = problems.count();
+        var written =
+                new Values(problems)
+                        .mapping(scenario.get(PROGRAMS).orElse(Trees.empty(given.get().place())));
+        return selection(given.get())
+                .map(this::read)
+                .filter(_ -> problems.count() == before)
+                .map(project -> programs(project, given.get(), written))
+                .filter(_ -> problems.count() == before)
+                .map(it -> scenario.with(KEY, null).completed(PROGRAMS, it).with(PROGRAMS, it));
+    }
+
+    private ComposeProject read(ComposeSelection selection) {
+        var project = ComposeReader.read(selection, environment, inputs.problems());
+        new ComposeDifferences(project, List.of(), inputs).reportVariables();
+        return project;
+    }
+
+    private static Yaml files(Yaml given) {
+        return Trees.find(given, "files").orElse(given);
+    }
+
+    private Optional<ComposeSelection> selection(Yaml given) {
+        var problems = inputs.problems();
+        int before = problems.count();
+        var settings = new Binder(problems).bind(ComposeSettings.class, given, KEY);
+        if (settings.isEmpty()) {
+            return Optional.empty();
+        }
+        var named = files(given);
+        var folder = inputs.beside(named.place());
+        if (folder.isEmpty()) {
+            problems.add(named.place(), "compose needs a scenario that is read from a file");
+            return Optional.empty();
+        }
+        var files =
+                Trees.items(named).stream()
+                        .flatMap(it ->
+                                new Values(problems).parsed(it, folder.get()::resolve).stream())
+                        .toList();
+        var exclude =
+                Trees.find(given, "exclude").map(Trees::items).orElse(List.of()).stream()
+                        .map(Scalar.class::cast)
+                        .toList();
+        return Optional.of(
+                        new ComposeSelection(
+                                files,
+                                named instanceof Scalar,
+                                settings.get().profiles(),
+                                exclude,
+                                named.place()))
+                .filter(_ -> problems.count() == before);
+    }
+
+    private Mapping programs(ComposeProject project, Yaml given, Mapping written) {
+        var all = new LinkedHashMap<String, ProgramTree>();
+        var others = written;
+        for (var service : project.services()) {
+            var entry =
+                    others.entry(service.name())
+                            .or(() -> written.entry(programName(service.name())));
+            var override =
+                    new Values(inputs.problems())
+                            .mapping(entry.map(Entry::value).orElse(Trees.empty(service.place())));
+            if (service.replicas() > 0 || entry.isPresent()) {
+                all.put(service.name(), new ProgramTree(service, override));
+                others = others.with(entry.map(Entry::name).orElse(""), null);
+            }
+        }
+        check(all, given, others);
+        new ComposeDifferences(project, List.copyOf(all.values()), inputs).report();
+        var entries =
+                all.values().stream()
+                        .map(it ->
+                                new Entry(
+                                        Trees.text(it.service().place(), it.name()),
+                                        it.settings(build(project, it.service(), given), all)));
+        return new Mapping(
+                written.place(), Stream.concat(entries, others.entries().stream()).toList());
+    }
+
+    private void check(Map<String, ProgramTree> all, Yaml given, Mapping others) {
+        if (all.isEmpty()) {
+            inputs.problems()
+                    .add(
+                            given.place(),
+                            "no Compose service would run; check compose.profiles and"
+                                    + " compose.exclude");
+        }
+        var owners = new HashMap<String, String>();
+        all.forEach((service, program) -> {
+            var owner = owners.putIfAbsent(program.name(), service);
+            if (owner != null) {
+                inputs.problems()
+                        .add(
+                                program.service().place(),
+                                "the services '%s' and '%s' would both be the program '%s'; rename or exclude one of them"
+                                        .formatted(owner, service, program.name()));
+            }
+        });
+        for (var entry : others.entries()) {
+            if (owners.containsKey(entry.name())
+                    || entry.value() instanceof Mapping program
+                            && ProgramTree.lacksCode(program)
+                            && others.get("classPath").isEmpty()) {
+                inputs.problems()
+                        .add(
+                                entry.key().place(),
+                                owners.containsKey(entry.name())
+                                        ? "'%s' and '%s' are the same program; merge their settings"
+                                                .formatted(entry.name(), owners.get(entry.name()))
+                                        : "'%s' is no Compose service that runs, and has nothing to run itself%s"
+                                                .formatted(
+                                                        entry.name(),
+                                                        Names.known(entry.name(), all.keySet())));
+            }
+        }
+    }
+
+    /// The command that builds a service's image. Another service may be the one that builds it.
+    private Optional<String> build(ComposeProject project, ComposeService service, Yaml given) {
+        var named = files(given);
+        var first = Path.of(((Scalar) Trees.items(named).getFirst()).text());
+        var directory = ComposeLoader.directoryOf(first).normalize().toString();
+        var options =
+                named instanceof Scalar && ComposeSelection.hasDefaultName(first)
+                        ? directory.isEmpty()
+                                ? ""
+                                : " --project-directory " + ShellWords.quoted(directory)
+                        : Trees.items(named).stream()
+                                .map(it -> " -f " + ShellWords.quoted(((Scalar) it).text()))
+                                .collect(Collectors.joining());
+        return (service.build().isPresent()
+                        ? Optional.of(service.name())
+                        : Optional.ofNullable(project.builders().get(service.image())))
+                .map(it -> "docker compose%s build %s".formatted(options, it));
+    }
+}

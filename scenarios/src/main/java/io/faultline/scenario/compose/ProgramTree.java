@@ -1,0 +1,263 @@
+package io.faultline.scenario.compose;
+
+import io.faultline.scenario.compose.ComposeService.Condition;
+import io.faultline.scenario.compose.ComposeService.Dependency;
+import io.faultline.scenario.compose.ComposeService.Healthcheck;
+import io.faultline.scenario.compose.ComposeService.Mount;
+import io.faultline.scenario.compose.ComposeService.Restart;
+import io.faultline.scenario.format.Durations;
+import io.faultline.scenario.format.Place;
+import io.faultline.scenario.format.Yaml;
+import io.faultline.scenario.format.Yaml.Entry;
+import io.faultline.scenario.format.Yaml.Mapping;
+import io.faultline.scenario.format.Yaml.Scalar;
+import io.faultline.scenario.format.Yaml.Sequence;
+import io.faultline.scenario.program.Volume;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+
+/// The settings of the program that one Compose service becomes, as a YAML tree whose positions
+/// point into the Compose file.
+///
+/// @param override the service's entry under `programs`; empty if it has none
+record ProgramTree(ComposeService service, Mapping override) {
+
+    private static final String RESTART_DELAY = "1s";
+    private static final int LONGEST_NAME = 60;
+    private static final String HEALTHCHECK = "healthcheck";
+    private static final String ALIASES = "aliases";
+
+    /// The settings with which a program runs something else than an image.
+    private static final List<String> REPLACEMENTS =
+            List.of("service", "main", "project", "classPath", "directory", "like");
+
+    /// The name of a service's program, which must be a hostname.
+    static String name(String service) {
+        var plain =
+                service.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "-").replaceAll("^-+", "");
+        // 'libraries' is a setting of the programs section.
+        var name =
+                plain.matches("[a-z].*") && !plain.equals("libraries") ? plain : "service-" + plain;
+        return name.substring(0, Math.min(name.length(), LONGEST_NAME)).replaceAll("-+$", "");
+    }
+
+    String name() {
+        return name(service.name());
+    }
+
+    boolean runsImage() {
+        return REPLACEMENTS.stream().allMatch(it -> override.get(it).isEmpty());
+    }
+
+    /// Whether an entry under `programs` could only be meant to override a service.
+    static boolean lacksCode(Mapping program) {
+        return Stream.concat(REPLACEMENTS.stream(), Stream.of("image", "command"))
+                .allMatch(it -> program.get(it).isEmpty());
+    }
+
+    boolean isReplicated() {
+        return service.replicas() > 1 || override.get("replicas").isPresent();
+    }
+
+    /// The mounts of the Compose file that `programs` does not replace.
+    List<Mount> mounts() {
+        var replaced =
+                Trees.find(override, "volumes").map(Trees::items).orElse(List.of()).stream()
+                        .flatMap(it -> target(it).stream())
+                        .toList();
+        return service.mounts().stream().filter(it -> !replaced.contains(it.target())).toList();
+    }
+
+    private static Optional<String> target(Yaml volume) {
+        try {
+            return volume instanceof Scalar scalar
+                    ? Optional.of(Volume.parse(scalar.text()).target())
+                    : Optional.empty();
+        } catch (IllegalArgumentException _) {
+            return Optional.empty(); // The binder reports it.
+        }
+    }
+
+    /// @param build the command that builds its image, if a service builds it
+    /// @param all the programs of the project, by the name of the service
+    Mapping settings(Optional<String> build, Map<String, ProgramTree> all) {
+        var settings = new LinkedHashMap<String, Yaml>();
+        if (runsImage()) {
+            addContainer(settings, build);
+        }
+        if (override.get("service").isEmpty()) {
+            settings.put("environment", environment());
+            addRestart(settings);
+        }
+        if (service.replicas() > 1) {
+            settings.put(
+                    "replicas", number(service.place("deploy", "replicas"), service.replicas()));
+        }
+        addList(settings, ALIASES, aliases());
+        addList(
+                settings,
+                "depends_on",
+                service.dependsOn().stream()
+                        .filter(it -> all.containsKey(it.service()))
+                        .<Yaml>map(it -> all.get(it.service()).awaited(it))
+                        .toList());
+        var merged = mapping(service.place(), settings);
+        for (var entry : override.entries()) {
+            var value = merged.get(entry.name()).map(it -> merge(it, entry)).orElse(entry.value());
+            merged = Trees.put(merged, new Entry(entry.key(), value));
+        }
+        return merged;
+    }
+
+    private static Yaml merge(Yaml own, Entry override) {
+        return switch (override.name()) {
+            case "environment", HEALTHCHECK -> {
+                if (!(override.value() instanceof Mapping given)) {
+                    yield override.value();
+                }
+                var merged = (Mapping) own;
+                if (override.name().equals(HEALTHCHECK) && given.get("http").isPresent()) {
+                    merged = merged.with("test", null);
+                }
+                for (var entry : given.entries()) {
+                    merged = Trees.put(merged, entry);
+                }
+                yield merged;
+            }
+            case "volumes", ALIASES ->
+                    new Sequence(
+                            override.value().place(),
+                            Stream.of(own, override.value())
+                                    .flatMap(it -> Trees.items(it).stream())
+                                    .toList());
+            default -> override.value();
+        };
+    }
+
+    private void addContainer(Map<String, Yaml> settings, Optional<String> build) {
+        var place = service.place(service.source().get("image").isPresent() ? "image" : "build");
+        var image = Trees.empty(place).completed("name", Trees.text(place, service.image()));
+        settings.put(
+                "image",
+                build.map(it -> image.completed("build", Trees.text(place, it))).orElse(image));
+        service.entrypoint().ifPresent(it -> settings.put("entrypoint", words(it, "entrypoint")));
+        service.command().ifPresent(it -> settings.put("command", words(it, "command")));
+        BiConsumer<String, Optional<String>> add =
+                (key, text) ->
+                        text.ifPresent(it -> settings.put(key, Trees.text(service.place(key), it)));
+        add.accept("user", service.user());
+        add.accept("working_dir", service.workingDir());
+        add.accept("stop_signal", service.stopSignal());
+        if (service.hasInit()) {
+            settings.put("init", new Scalar(service.place("init"), "true", Yaml.Type.BOOLEAN));
+        }
+        addList(settings, "volumes", mounts().stream().map(ProgramTree::volume).toList());
+        service.healthcheck()
+                .map(this::healthcheck)
+                .filter(it -> !it.entries().isEmpty())
+                .ifPresent(it -> settings.put(HEALTHCHECK, it));
+    }
+
+    private static Yaml volume(Mount mount) {
+        return Trees.text(
+                mount.place(),
+                mount.source().map(it -> it + ":").orElse("")
+                        + mount.target()
+                        + (mount.isReadOnly() ? ":ro" : ""));
+    }
+
+    /// Zero means the image's value, as it does for Docker.
+    private Mapping healthcheck(Healthcheck check) {
+        var settings = new LinkedHashMap<String, Yaml>();
+        if (!check.test().isEmpty()) {
+            settings.put("test", words(check.test(), HEALTHCHECK, "test"));
+        }
+        BiConsumer<String, Optional<Duration>> add =
+                (key, time) ->
+                        time.filter(Duration::isPositive)
+                                .map(it ->
+                                        Trees.text(
+                                                service.place(HEALTHCHECK, key),
+                                                Durations.print(it)))
+                                .ifPresent(it -> settings.put(key, it));
+        add.accept("interval", check.interval());
+        add.accept("timeout", check.timeout());
+        add.accept("start_period", check.startPeriod());
+        add.accept("start_interval", check.startInterval());
+        check.retries()
+                .filter(it -> it > 0)
+                .ifPresent(it ->
+                        settings.put("retries", number(service.place(HEALTHCHECK, "retries"), it)));
+        return mapping(service.place(HEALTHCHECK), settings);
+    }
+
+    private void addRestart(Map<String, Yaml> settings) {
+        var place = service.place("restart");
+        if (service.restart() != Restart.NEVER) {
+            settings.put("restartAfter", Trees.text(place, RESTART_DELAY));
+        }
+        if (service.restart() == Restart.ON_FAILURE) {
+            settings.put("restartOn", Trees.text(place, "failure"));
+        }
+    }
+
+    private Mapping environment() {
+        var variables = new LinkedHashMap<String, Yaml>();
+        service.environment()
+                .forEach((name, value) ->
+                        variables.put(name, Trees.text(service.place("environment", name), value)));
+        return mapping(service.place(), variables);
+    }
+
+    private List<Yaml> aliases() {
+        return Stream.concat(Stream.of(service.name()), service.aliases().stream())
+                .map(it -> it.toLowerCase(Locale.ROOT))
+                .distinct()
+                .filter(it -> isReplicated() || !it.equals(name()))
+                .<Yaml>map(it -> Trees.text(service.place(), it))
+                .toList();
+    }
+
+    /// The entry of `depends_on` with which another program waits for this one. A program that
+    /// replaces the image has a health check only if the scenario gives it one.
+    private Mapping awaited(Dependency dependency) {
+        var place = dependency.place();
+        var entry = Trees.empty(place).completed("program", Trees.text(place, name()));
+        return runsImage() || dependency.condition() != Condition.SERVICE_HEALTHY
+                ? entry.completed("condition", Trees.text(place, dependency.condition().key()))
+                : entry;
+    }
+
+    private Sequence words(List<String> words, String... path) {
+        var place = service.place(path);
+        return new Sequence(place, words.stream().<Yaml>map(it -> Trees.text(place, it)).toList());
+    }
+
+    private static void addList(Map<String, Yaml> settings, String key, List<Yaml> items) {
+        if (!items.isEmpty()) {
+            settings.put(key, new Sequence(items.getFirst().place(), items));
+        }
+    }
+
+    private static Scalar number(Place place, int value) {
+        return new Scalar(place, String.valueOf(value), Yaml.Type.INTEGER);
+    }
+
+    private static Mapping mapping(Place place, Map<String, Yaml> values) {
+        return new Mapping(
+                place,
+                values.entrySet().stream()
+                        .map(it ->
+                                new Entry(
+                                        Trees.text(it.getValue().place(), it.getKey()),
+                                        it.getValue()))
+                        .toList());
+    }
+}

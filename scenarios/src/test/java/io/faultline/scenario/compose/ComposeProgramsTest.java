@@ -1,0 +1,307 @@
+package io.faultline.scenario.compose;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import io.faultline.scenario.Judge;
+import io.faultline.scenario.Programs;
+import io.faultline.scenario.Scenario;
+import io.faultline.scenario.ScenarioException;
+import io.faultline.scenario.ScenarioParser;
+import io.faultline.scenario.ScenarioWriter;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+class ComposeProgramsTest {
+
+    private static final String HEAD =
+            "apiVersion: faultline/v2\nname: shop\nphases: { chaos: 1s }\n";
+    private static final String COMPOSE = "compose: compose.yaml\n";
+    private static final String SHOP =
+            """
+            name: shop
+            services:
+              web:
+                build: .
+                command: serve --price $$5
+                environment: { A: 1, B: 2 }
+                volumes: ["./static:/static:ro", "./conf:/conf:ro"]
+                restart: always
+                depends_on:
+                  My_Db: { condition: service_healthy }
+                  migrate: { condition: service_completed_successfully }
+              migrate:
+                image: shop-web
+                entrypoint: [migrate]
+                user: 70
+                working_dir: /app
+                stop_signal: SIGINT
+                init: true
+                restart: on-failure
+                depends_on: [My_Db]
+              My_Db:
+                image: example.test/db
+                container_name: shop_db
+                volumes: ["./conf:/conf:ro"]
+                healthcheck: { test: ready, interval: 2s, retries: 0 }
+            """;
+
+    @TempDir private Path directory;
+    private final List<String> notes = new ArrayList<>();
+
+    @BeforeEach
+    void writeTheProject() throws IOException {
+        Files.createDirectory(directory.resolve("static"));
+        Files.createDirectory(directory.resolve("conf"));
+        write("compose.yaml", SHOP);
+    }
+
+    private Path write(String name, String text) throws IOException {
+        return Files.writeString(directory.resolve(name), text);
+    }
+
+    private String relative(String message) {
+        return message.replace(directory + File.separator, "");
+    }
+
+    private Scenario parse(String text) throws IOException {
+        return new ScenarioParser(Judge.VOCABULARY, it -> notes.add(relative(it)))
+                .parse(write("scenario.yaml", HEAD + text));
+    }
+
+    private Programs programs(String text) throws IOException {
+        return parse(text).programs().orElseThrow();
+    }
+
+    private void assertRefused(String text, String message) {
+        assertThatExceptionOfType(ScenarioException.class)
+                .isThrownBy(() -> parse(text))
+                .satisfies(it ->
+                        assertThat(it.problems())
+                                .map(problem -> relative(problem.toString()))
+                                .singleElement()
+                                .asString()
+                                .startsWith(message));
+    }
+
+    @Test
+    void eachServiceBecomesAProgram() throws IOException {
+        var written =
+                """
+                programs:
+                  web:
+                    image: { name: shop-web, build: docker compose build web }
+                    command: [serve, --price, $$5]
+                    environment: { A: "1", B: "2" }
+                    volumes: ["./static:/static:ro", "./conf:/conf:ro"]
+                    restartAfter: 1s
+                    depends_on:
+                      - { program: my-db, condition: service_healthy }
+                      - { program: migrate, condition: service_completed_successfully }
+                  migrate:
+                    image: { name: shop-web, build: docker compose build web }
+                    entrypoint: [migrate]
+                    user: "70"
+                    working_dir: /app
+                    stop_signal: SIGINT
+                    init: true
+                    restartAfter: 1s
+                    restartOn: failure
+                    depends_on: [{ program: my-db, condition: service_started }]
+                  my-db:
+                    image: example.test/db
+                    aliases: [my_db, shop_db]
+                    volumes: ["./conf:/conf:ro"]
+                    healthcheck: { test: [CMD-SHELL, ready], interval: 2s }
+                """;
+
+        assertThat(parse(COMPOSE)).isEqualTo(parse(written));
+        assertThat(notes).isEmpty();
+    }
+
+    /// A restart that the judge expects would excuse clients that make no progress.
+    @Test
+    void aJobThatHasSucceededIsNotExpectedToRestart() throws IOException {
+        write(
+                "compose.yaml",
+                """
+                services:
+                  job: { image: a, restart: on-failure }
+                  awaited: { image: a, restart: always }
+                  web: { image: a, restart: always, depends_on: { awaited: { condition: service_completed_successfully } } }
+                """);
+        var programs = programs(COMPOSE);
+
+        assertThat(programs.hosts())
+                .filteredOn(it -> programs.restarts(it, 0))
+                .containsExactly("web");
+        assertThat(programs.hosts()).allMatch(it -> programs.restarts(it, 1));
+    }
+
+    @Test
+    void theStoredScenarioNeedsNoComposeFile() throws IOException {
+        var scenario = parse(COMPOSE);
+        var stored = write("stored.yaml", ScenarioWriter.write(scenario));
+        Files.delete(directory.resolve("compose.yaml"));
+
+        assertThat(new ScenarioParser().parse(stored)).isEqualTo(scenario);
+    }
+
+    @Test
+    void anEntryUnderProgramsOverridesItsService() throws IOException {
+        var programs =
+                programs(
+                        COMPOSE
+                                + """
+                                programs:
+                                  web: { environment: { B: 3 }, command: [other], volumes: [/conf] }
+                                  My_Db: { healthcheck: { interval: 1s } }
+                                  extra: { command: [sleep, 1] }
+                                """);
+
+        var web = programs.whole("web");
+        assertThat(web.environment().values()).map(it -> it.text()).containsExactly("1", "3");
+        assertThat(web.command().orElseThrow()).map(it -> it.text()).containsExactly("other");
+        assertThat(web.volumes().orElseThrow())
+                .map(this::relative)
+                .containsExactly("static:/static:ro", "/conf");
+        var check = programs.whole("my-db").healthcheck().orElseThrow();
+        assertThat(check.interval()).hasSeconds(1);
+        assertThat(check.test()).map(it -> it.text()).containsExactly("CMD-SHELL", "ready");
+        assertThat(programs.hosts()).containsExactly("web", "migrate", "my-db", "extra");
+    }
+
+    @Test
+    void aBackingServiceOrAMainClassReplacesTheImage() throws IOException {
+        var programs =
+                programs(
+                        COMPOSE
+                                + "programs: { my-db: { service: postgres }, migrate: { main:"
+                                + " a.Migrate } }");
+
+        assertThat(programs.whole("my-db").image()).isEmpty();
+        assertThat(programs.whole("migrate").dependencyNames()).containsExactly("my-db");
+        assertThat(programs.whole("web").dependsOn().orElseThrow().getFirst().condition())
+                .isEmpty();
+        assertThat(notes)
+                .containsExactly(
+                        "compose.yaml:24:15: conf is not mounted, because programs.my-db replaces"
+                                + " the image");
+    }
+
+    @Test
+    void anExcludedServiceIsNotAwaitedButStillBuildsItsImage() throws IOException {
+        var programs = programs("compose: { files: [compose.yaml], exclude: [web, My_Db] }");
+
+        assertThat(programs.hosts()).containsExactly("migrate");
+        assertThat(programs.whole("migrate").dependencyNames()).isEmpty();
+        assertThat(programs.whole("migrate").image().orElseThrow().build())
+                .contains("docker compose -f compose.yaml build web");
+    }
+
+    @Test
+    void onlyASingleFileGetsItsOverrideFile() throws IOException {
+        write(
+                "compose.override.yaml",
+                "services: { mail: { image: mail }, admin: { image: admin, profiles: [tools] } }");
+
+        assertThat(programs(COMPOSE).hosts()).contains("mail").doesNotContain("admin");
+        assertThat(programs("compose: [compose.yaml]").hosts()).doesNotContain("mail");
+        assertThat(programs("compose: { files: compose.yaml, profiles: tools }").hosts())
+                .contains("admin");
+    }
+
+    @Test
+    void anUnsupportedKeyIsRefusedUntilItIsExcluded() throws IOException {
+        write(
+                "compose.yaml",
+                "services:\n"
+                        + "  web:\n"
+                        + "    image: web\n"
+                        + "    network_mode: host\n"
+                        + "    cpus: 2\n"
+                        + "    tty: false");
+
+        assertRefused(
+                COMPOSE,
+                "compose.yaml:4:5: web.network_mode is not supported: each host has its own network"
+                        + " stack; in the scenario, add 'web.network_mode' to compose.exclude");
+        notes.clear();
+        parse("compose: { files: compose.yaml, exclude: [web.network_mode] }");
+        assertThat(notes)
+                .containsExactly(
+                        "compose.yaml:5:5: cpus of web is not applied: a host has Faultline's"
+                                + " default limits");
+    }
+
+    @Test
+    void writableMountsThatHostsWouldShareAreNamed() throws IOException {
+        write(
+                "compose.yaml",
+                """
+                services:
+                  web: { image: web, volumes: ["./static:/app", "own:/own"] }
+                  worker: { image: web, volumes: ["./static:/app:ro", "..:/up:ro"] }
+                  cache: { image: cache, volumes: ["data:/data"], deploy: { replicas: 2 } }
+                  off: { image: off, deploy: { replicas: 0 } }
+                volumes: { own: {}, data: {} }
+                """);
+
+        assertThat(programs(COMPOSE).hosts()).containsExactly("web", "worker", "cache1", "cache2");
+        assertThat(notes)
+                .map(it -> it.split(": ")[1])
+                .containsExactly(
+                        "worker mounts %s from outside the project"
+                                .formatted(directory.getParent()),
+                        "static is not shared by web, worker",
+                        "data is not shared by the replicas of cache");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    compose: other.yaml | scenario.yaml:4:10: no such file: other.yaml
+                    compose: { files: compose.yaml, exclude: [wep] } | scenario.yaml:4:43: 'wep' is neither a service nor
+                    compose: { files: compose.yaml, profiles: [p] } | scenario.yaml:4:19: no service has the profile 'p'
+                    compose: [] | scenario.yaml:4:10: compose must name a file
+                    compose: compose.yaml;programs: { wep: { replicas: 2 } } | scenario.yaml:5:13: 'wep' is no Compose service
+                    compose: compose.yaml;programs: { My_Db: {}, my-db: {} } | scenario.yaml:5:24: 'my-db' and 'My_Db' are the same
+                    """)
+    void aMistakeInTheScenarioGetsOneMessage(String text, String message) {
+        assertRefused(text.replace(';', '\n'), message);
+    }
+
+    @Test
+    void anInvalidProgramIsReportedInTheComposeFile() throws IOException {
+        write("compose.yaml", "services:\n  web: { image: web, working_dir: app }");
+        assertRefused(COMPOSE, "compose.yaml:2:");
+
+        write("compose.yaml", "services:\n  a_b: { image: a }\n  a-b: { image: a }");
+        assertRefused(COMPOSE, "compose.yaml:3:3: the services 'a_b' and 'a-b' would both be");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "My_App.v2, my-app-v2",
+        "_db_, db",
+        "3d, service-3d",
+        "libraries, service-libraries"
+    })
+    void aServiceNameBecomesAHostname(String service, String program) {
+        assertThat(ComposePrograms.programName(service)).isEqualTo(program);
+    }
+}

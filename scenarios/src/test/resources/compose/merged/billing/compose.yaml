@@ -1,0 +1,4 @@
+services:
+  billing:
+    image: example.test/billing:${BILLING_TAG}
+    volumes: [./rates:/rates]
