@@ -40,14 +40,16 @@ public final class TestRegistry implements AutoCloseable {
     private final List<Interceptor> interceptors = new CopyOnWriteArrayList<>();
 
     public TestRegistry() throws IOException {
-        server = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", this::handle);
         server.start();
     }
 
     /// The host and port.
     public String address() {
-        return "127.0.0.1:" + server.getAddress().getPort();
+        return server.getAddress().getAddress().getHostAddress()
+                + ":"
+                + server.getAddress().getPort();
     }
 
     /// Stores an image, or an index if there are several, and returns its reference.
