@@ -91,7 +91,7 @@ public record CacheEntry(Path directory) {
         Files.deleteIfExists(directory.resolve(CHECKSUMS));
     }
 
-    private boolean isIntact() {
+    boolean isIntact() {
         try {
             return Arrays.equals(Files.readAllBytes(directory.resolve(CHECKSUMS)), checksums());
         } catch (IOException _) {

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 
 /// The Maven libraries of a program in a scenario, resolved to a cached class path. The user's own
 /// Maven resolves them and their dependencies from a generated POM, so the user's mirrors and
-/// credentials apply.
+/// credentials apply. A machine without Maven gets a [MavenDownload].
 ///
 /// @param artifacts each as `group:artifact:version`; the version may be omitted if a BOM has it
 /// @param boms each as `group:artifact:version`; the first BOM that lists an artifact wins
@@ -99,6 +99,9 @@ public record Libraries(List<String> artifacts, List<String> boms, List<String> 
     }
 
     private String read(CacheEntry entry, BuildEnvironment environment) throws IOException {
+        if (!entry.isIntact()) {
+            maven(environment); // A download takes the cache's lock, which the builder would hold.
+        }
         var kept =
                 entry.get(to -> Files.writeString(to.resolve("classpath"), resolve(environment)));
         return Files.readString(kept.resolve("classpath"));
@@ -131,8 +134,13 @@ public record Libraries(List<String> artifacts, List<String> boms, List<String> 
         return xml.toString();
     }
 
+    private static MavenCommand maven(BuildEnvironment environment) throws IOException {
+        var installed = MavenCommand.find(environment);
+        return installed.isPresent() ? installed.get() : MavenDownload.PINNED.command(environment);
+    }
+
     private String resolve(BuildEnvironment environment) throws IOException {
-        var installed = MavenCommand.find(environment).orElseThrow(() -> noMaven(null));
+        var installed = maven(environment);
         var command = new ArrayList<>(installed.words());
         var folder = Files.createTempDirectory("faultline-libraries-");
         var found = folder.resolve("classpath");

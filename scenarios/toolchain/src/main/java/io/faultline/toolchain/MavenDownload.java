@@ -1,0 +1,132 @@
+package io.faultline.toolchain;
+
+import java.io.ByteArrayInputStream;
+import java.io.File;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.zip.ZipInputStream;
+
+/// A Maven that Faultline fetches into its cache, to resolve libraries on a machine that has none.
+/// It comes from Maven Central, or from the mirror that the Maven Wrapper's variables name.
+///
+/// @param sha256 the checksum of its zip file
+record MavenDownload(String version, String sha256) {
+
+    /// The release with which Faultline itself is built.
+    static final MavenDownload PINNED =
+            new MavenDownload(
+                    "3.9.16", "5af3b743dd8b876b5c45da33b676251e5f1687712644abb4ee519ca56e1d89ce");
+
+    private static final String CENTRAL = "https://repo.maven.apache.org/maven2";
+    private static final String MIRROR = "MVNW_REPOURL";
+    private static final int TIMEOUT_MILLIS = 30_000;
+    private static final int MOST_BYTES = 32_000_000;
+
+    CacheEntry entry() {
+        return CacheEntry.of("maven", sha256);
+    }
+
+    /// Starts it as its script would, which needs a shell and tools on the `PATH`.
+    ///
+    /// @throws IllegalArgumentException if it cannot be fetched
+    MavenCommand command(BuildEnvironment environment) throws IOException {
+        var home =
+                entry().get(directory -> unpack(fetch(environment), directory))
+                        .resolve("apache-maven-" + version);
+        var words =
+                new ArrayList<>(List.of(BuildEnvironment.ownJava().resolve("bin/java").toString()));
+        environment
+                .get("MAVEN_OPTS")
+                .map(String::strip)
+                .filter(it -> !it.isEmpty())
+                .ifPresent(it -> words.addAll(List.of(it.split("\\s+"))));
+        words.addAll(
+                List.of(
+                        "-classpath",
+                        home.resolve("boot") + File.separator + "*",
+                        "-Dclassworlds.conf=" + home.resolve("bin/m2.conf"),
+                        "-Dmaven.home=" + home,
+                        "-Dmaven.multiModuleProjectDirectory=" + home,
+                        "org.codehaus.plexus.classworlds.launcher.Launcher"));
+        return new MavenCommand(words, home);
+    }
+
+    private byte[] fetch(BuildEnvironment environment) {
+        var repository = environment.get(MIRROR).orElse(CENTRAL).replaceFirst("/+$", "");
+        var path =
+                "/org/apache/maven/apache-maven/%1$s/apache-maven-%1$s-bin.zip".formatted(version);
+        byte[] zip;
+        try {
+            var connection = URI.create(repository + path).toURL().openConnection();
+            connection.setConnectTimeout(TIMEOUT_MILLIS);
+            connection.setReadTimeout(TIMEOUT_MILLIS);
+            environment
+                    .get(MIRROR)
+                    .flatMap(_ -> environment.get("MVNW_USERNAME"))
+                    .map(user -> user + ":" + environment.get("MVNW_PASSWORD").orElse(""))
+                    .ifPresent(it ->
+                            connection.setRequestProperty(
+                                    "Authorization",
+                                    "Basic "
+                                            + Base64.getEncoder()
+                                                    .encodeToString(
+                                                            it.getBytes(StandardCharsets.UTF_8))));
+            if (connection instanceof HttpURLConnection http
+                    && http.getResponseCode() != HttpURLConnection.HTTP_OK) {
+                throw new IOException("status " + http.getResponseCode());
+            }
+            try (var in = connection.getInputStream()) {
+                zip = in.readNBytes(MOST_BYTES);
+            }
+        } catch (IOException | IllegalArgumentException e) {
+            throw failure(
+                    repository,
+                    e instanceof UnknownHostException ? "unknown host" : e.getMessage());
+        }
+        var actual = sha256(zip);
+        if (!actual.equals(sha256)) {
+            throw failure(repository, "its SHA-256 is %s instead of %s".formatted(actual, sha256));
+        }
+        return zip;
+    }
+
+    /// The URL of a mirror may contain a password.
+    private IllegalArgumentException failure(String repository, String cause) {
+        return new IllegalArgumentException(
+                "libraries are resolved by Maven, which is not installed, and Maven %s cannot be fetched from %s: %s; put mvn on the PATH, or set %s to a mirror of Maven Central"
+                        .formatted(version, repository, cause, MIRROR)
+                        .replaceAll("//[^/@\\s]*@", "//"));
+    }
+
+    static String sha256(byte[] bytes) {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /// The checksum has shown that the entries are those of the release.
+    private static void unpack(byte[] zip, Path directory) throws IOException {
+        try (var in = new ZipInputStream(new ByteArrayInputStream(zip))) {
+            for (var entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
+                if (!entry.isDirectory()) {
+                    var file = directory.resolve(entry.getName());
+                    Files.createDirectories(file.getParent());
+                    Files.copy(in, file);
+                }
+            }
+        }
+    }
+}
