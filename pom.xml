@@ -64,6 +64,7 @@
     <fastcsv.version>4.4.0</fastcsv.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>3.2.4</jackson.version>
+    <jackson-toml.version>2.23.0</jackson-toml.version>
     <jfreechart.version>1.5.6</jfreechart.version>
     <json-path.version>2.10.0</json-path.version>
     <swagger-parser.version>2.1.49</swagger-parser.version>
@@ -86,6 +87,7 @@
     <kafka.version>4.1.1</kafka.version>
     <mariadb-java-client.version>3.5.11</mariadb-java-client.version>
     <metrics-core.version>4.2.40</metrics-core.version>
+    <mongodb-driver-sync.version>5.15.0</mongodb-driver-sync.version>
     <pgjdbc.version>42.7.15</pgjdbc.version>
     <snappy-java.version>1.1.10.5</snappy-java.version>
     <zookeeper.version>3.9.6</zookeeper.version>
@@ -121,8 +123,10 @@
       <dependency><groupId>io.faultline</groupId><artifactId>faultline-scenarios</artifactId><version>${project.version}</version></dependency>
 
       <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId><version>${jedis.version}</version></dependency>
+      <dependency><groupId>org.mongodb</groupId><artifactId>mongodb-driver-sync</artifactId><version>${mongodb-driver-sync.version}</version></dependency>
       <dependency><groupId>com.github.fppt</groupId><artifactId>jedis-mock</artifactId><version>${jedis-mock.version}</version></dependency>
       <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>${h2.version}</version></dependency>
+      <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-toml</artifactId><version>${jackson-toml.version}</version></dependency>
       <dependency><groupId>io.swagger.parser.v3</groupId><artifactId>swagger-parser-v3</artifactId><version>${swagger-parser.version}</version></dependency>
       <dependency>
         <groupId>com.jayway.jsonpath</groupId>

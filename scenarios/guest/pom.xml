@@ -31,6 +31,7 @@
       <artifactId>jedis</artifactId>
       <scope>provided</scope>
     </dependency>
+    <dependency><groupId>org.mongodb</groupId><artifactId>mongodb-driver-sync</artifactId><scope>provided</scope></dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>

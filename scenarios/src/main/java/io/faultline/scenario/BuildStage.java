@@ -1,5 +1,6 @@
 package io.faultline.scenario;
 
+import io.faultline.scenario.client.ClientServers;
 import io.faultline.scenario.client.Clients;
 import io.faultline.scenario.client.DriverClassPath;
 import io.faultline.scenario.format.Names;
@@ -75,7 +76,9 @@ final class BuildStage {
                 .orElse(Map.of())
                 .forEach((name, client) ->
                         resolve(
-                                () -> DriverClassPath.libraries(client, programs::service),
+                                () ->
+                                        DriverClassPath.libraries(
+                                                client, new ClientServers(programs::whole)),
                                 places.of("clients." + name)));
         failOnProblems();
         return programs;

@@ -51,7 +51,7 @@ public record Scenario(
                                 + " a host named after it; default: none")
                 Optional<Programs> programs,
         @Setting(
-                        "HTTP, Kafka, SQL and Redis clients of the programs; each runs on a host"
+                        "HTTP, Kafka and database clients of the programs; each runs on a host"
                                 + " named after it; default: none")
                 Optional<Clients> clients,
         @Setting(

@@ -16,8 +16,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// The main class of the built-in test client, which runs on a simulated host and executes a client
-/// that the scenario declares (HTTP, SQL, Kafka or Redis). It waits until the service works, sends
-/// load, and reads the final state during the verify phase.
+/// that the scenario declares (HTTP, SQL, Kafka, Redis or MongoDB). It waits until the service
+/// works, sends load, and reads the final state during the verify phase.
 public final class ClientDriver {
 
     private static final Duration POLL = Duration.ofMillis(250);
@@ -54,13 +54,16 @@ public final class ClientDriver {
         var kafka = settings.has("kafka") ? kafka(settings.below("kafka")) : null;
         var sql = settings.has("sql") ? new SqlTransport(settings.below("sql")) : null;
         var redis = settings.has("redis") ? redis(settings.below("redis")) : null;
+        var mongoDb = settings.has("mongodb") ? mongoDb(settings.below("mongodb")) : null;
         var endpoints = new LinkedHashMap<String, ServiceOperation>();
         for (var name : settings.words("operations")) {
             var request = settings.below(name);
             var other =
                     request.optional("topic").isPresent()
                             ? kafka
-                            : request.has("command") ? redis : sql;
+                            : request.has("command")
+                                    ? redis
+                                    : request.optional("collection").isPresent() ? mongoDb : sql;
             endpoints.put(
                     name,
                     new ServiceOperation(
@@ -77,6 +80,8 @@ public final class ClientDriver {
             mix = new BankMix(ids, settings.words("accounts"), endpoints);
         } else if (endpoints.containsKey("transaction")) {
             mix = new TransactionMix(ids, endpoints);
+        } else if (endpoints.size() == 1) {
+            mix = new AvailabilityMix(endpoints.get("read"));
         } else {
             mix =
                     endpoints.containsKey("list")
@@ -93,6 +98,11 @@ public final class ClientDriver {
     /// Likewise for Jedis.
     private static Transport redis(DriverArguments settings) {
         return new RedisTransport(settings);
+    }
+
+    /// Likewise for MongoDB's driver.
+    private static Transport mongoDb(DriverArguments settings) {
+        return new MongoDbTransport(settings);
     }
 
     /// @param arguments see [DriverArguments]

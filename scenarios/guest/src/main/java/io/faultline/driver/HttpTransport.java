@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -211,6 +212,7 @@ final class HttpTransport implements Transport {
         var response = reply.response;
         int status = response.statusCode();
         if (status == NOT_FOUND
+                && request.optional("mustExist").isEmpty()
                 && (request.text("operation").equals("read")
                         || request.optional("mayBeMissing").isPresent())) {
             return List.of();
@@ -282,6 +284,8 @@ final class HttpTransport implements Transport {
                                         HttpTransport::inJsonString))
                         .map(base64::encode);
         json.ifPresent(_ -> builder.header("Content-Type", "application/json"));
+        var form = form(request, values);
+        form.ifPresent(_ -> builder.header("Content-Type", "application/x-www-form-urlencoded"));
         var headers = new LinkedHashMap<>(settings.below("headers").values());
         headers.values().removeIf(value -> !saved.canFill(value)); // The login comes first.
         headers.putAll(request.below("headers").values());
@@ -294,14 +298,32 @@ final class HttpTransport implements Transport {
                     Cause.REJECTED, "a saved value cannot be sent: " + e.getMessage(), true);
         }
         var body =
-                json.or(() ->
-                        request.optional("body")
-                                .map(it ->
-                                        saved.fill(Placeholders.fill(it, values), value -> value)));
+                json.or(() -> form)
+                        .or(() ->
+                                request.optional("body")
+                                        .map(it ->
+                                                saved.fill(
+                                                        Placeholders.fill(it, values),
+                                                        value -> value)));
         return builder.method(
                         request.text("method"),
                         body.map(BodyPublishers::ofString).orElse(BodyPublishers.noBody()))
                 .build();
+    }
+
+    /// The names of the fields are encoded already.
+    private Optional<String> form(DriverArguments request, Map<String, String> values) {
+        return request.below("form").values().entrySet().stream()
+                .map(field ->
+                        field.getKey()
+                                + "="
+                                + URLEncoder.encode(
+                                        setup.saved()
+                                                .fill(
+                                                        Placeholders.fill(field.getValue(), values),
+                                                        it -> it),
+                                        StandardCharsets.UTF_8))
+                .reduce((first, second) -> first + "&" + second);
     }
 
     private static String inJsonString(String text) {

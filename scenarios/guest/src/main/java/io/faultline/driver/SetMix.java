@@ -168,7 +168,12 @@ final class SetMix implements OperationMix {
     private List<Action> listings(String verb, ServiceOperation endpoint) {
         // A copy on the same server is another place.
         var request = endpoint.request();
-        var place = request.optional("path").or(() -> request.optional("query").map(_ -> "/copy"));
+        var place =
+                request.optional("path")
+                        .or(() ->
+                                request.optional("query")
+                                        .or(() -> request.optional("collection"))
+                                        .map(_ -> "/copy"));
         var suffix = verb.equals("scan") ? place.orElse("") : "";
         return endpoint.servers().stream()
                 .<Action>map(server ->

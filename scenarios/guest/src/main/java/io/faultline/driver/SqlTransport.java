@@ -151,6 +151,10 @@ final class SqlTransport implements Transport {
         properties.setProperty("connectTimeout", wait);
         properties.setProperty("socketTimeout", wait);
         properties.setProperty(isMariaDb ? "sslMode" : "sslmode", "disable");
+        if (isMariaDb) {
+            // Without TLS, MySQL 8 accepts a password only if it is encrypted with this key.
+            properties.setProperty("allowPublicKeyRetrieval", "true");
+        }
         if (mustBePrimary) {
             properties.setProperty("targetServerType", "primary");
             properties.setProperty("hostRecheckSeconds", "0");

@@ -8,16 +8,18 @@ import io.faultline.model.Slots;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.model.runtime.ProcessSpec;
 import io.faultline.model.workload.Arrivals;
+import io.faultline.scenario.service.ContainerServer.Account;
 import io.faultline.scenario.service.ServiceKind;
 import io.faultline.toolchain.BundledClasses;
 
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -35,7 +37,6 @@ public final class ClientProcess {
     /// Returns the process of one client.
     ///
     /// @param index the client's position among all clients
-    /// @param services the backing service of each host
     /// @param directory the root directory of the process
     /// @param verify the duration of the phase in which the client reads the final state
     /// @param load how the request rate varies during chaos; empty for a steady rate
@@ -44,7 +45,7 @@ public final class ClientProcess {
             String name,
             int index,
             DeclaredClient client,
-            Function<String, Optional<ServiceKind>> services,
+            ClientServers servers,
             Path directory,
             Duration verify,
             Optional<LoadProfile> load,
@@ -54,8 +55,9 @@ public final class ClientProcess {
         process.add("index", index);
         process.add("verify", verify);
         process.add(client);
-        client.sql().ifPresent(sql -> process.add(sql, sql.kind(services)));
-        var classPath = new ArrayList<>(DriverClassPath.of(client, services));
+        client.sql().ifPresent(sql -> process.add(sql, sql.kind(servers)));
+        process.addAccounts(client, servers);
+        var classPath = new ArrayList<>(DriverClassPath.of(client, servers));
         load.ifPresent(profile -> {
             process.add("load", profile.text(0));
             classPath.add(BundledClasses.clients());
@@ -68,7 +70,7 @@ public final class ClientProcess {
                         classPath,
                         ClientDriver.class.getName(),
                         process.arguments,
-                        DriverClassPath.PROPERTIES,
+                        DriverClassPath.properties(client.setsHostHeader()),
                         Map.of(),
                         Optional.of(directory),
                         Duration.ZERO,
@@ -124,8 +126,18 @@ public final class ClientProcess {
                     add("redis.hosts", redis.hosts());
                     add("redis.port", redis.port());
                     add("redis.timeout", redis.timeout());
-                    redis.password().ifPresent(password -> add("redis.password", password));
                 });
+        client.mongodb()
+                .ifPresent(mongodb -> {
+                    add("mongodb.hosts", mongodb.hosts());
+                    add("mongodb.port", mongodb.port());
+                    add("mongodb.database", mongodb.database());
+                    add("mongodb.authSource", mongodb.authSource());
+                    add("mongodb.timeout", mongodb.timeout());
+                });
+        if (client.onlyReads()) {
+            add("read.mustExist", true);
+        }
         add("operations", List.copyOf(client.operations().keySet()));
         client.operations().forEach(this::addRequest);
         if (ClientWorkload.of(client.operations().keySet()) == ClientWorkload.REGISTERS) {
@@ -150,9 +162,33 @@ public final class ClientProcess {
         add("sql.port", sql.port().orElse(kind.port()));
         add("sql.server", kind.name());
         add("sql.database", sql.database());
-        add("sql.user", sql.user());
         add("sql.timeout", sql.timeout());
-        sql.password().ifPresent(password -> add("sql.password", password));
+    }
+
+    private void addAccounts(DeclaredClient client, ClientServers servers) {
+        client.sql().ifPresent(sql -> addAccount("sql", sql.account(servers)));
+        client.mongodb()
+                .flatMap(it ->
+                        servers.account(
+                                it.hosts().getFirst(),
+                                ServiceKind.MONGODB,
+                                it.user(),
+                                it.password()))
+                .ifPresent(it -> addAccount("mongodb", it));
+        client.redis()
+                .flatMap(it ->
+                        servers.account(
+                                it.hosts().getFirst(),
+                                ServiceKind.REDIS,
+                                Optional.of("default"),
+                                it.password()))
+                .flatMap(Account::password)
+                .ifPresent(it -> add("redis.password", it));
+    }
+
+    private void addAccount(String protocol, Account account) {
+        add(protocol + ".user", account.user());
+        account.password().ifPresent(password -> add(protocol + ".password", password));
     }
 
     private void addRequest(String name, RequestTemplate request) {
@@ -168,6 +204,14 @@ public final class ClientProcess {
         for (int i = 0; i < request.command().size(); i++) {
             add(name + ".command." + i, request.command().get(i));
         }
+        request.collection().ifPresent(collection -> add(name + ".collection", collection));
+        // An argument's key ends at the first '=', which the name of a field may contain.
+        request.form()
+                .orElse(Map.of())
+                .forEach((field, value) ->
+                        add(
+                                name + ".form." + URLEncoder.encode(field, StandardCharsets.UTF_8),
+                                value));
         request.key().ifPresent(key -> add(name + ".key", key));
         request.headers().forEach((header, value) -> add(name + ".headers." + header, value));
         request.json().ifPresent(json -> add(name + ".json", json.text()));

@@ -15,15 +15,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// The workloads that a declared client can run: set, registers, lists, bank or transactions. The
-/// operations that the client defines select the workload, which then validates the settings and
-/// placeholders of their requests.
+/// The workloads that a declared client can run: set, registers, lists, bank, transactions or
+/// availability. The operations that the client defines select the workload, which then validates
+/// the settings and placeholders of their requests.
 enum ClientWorkload {
     SET(Set.of("write", "list"), Set.of("read", "copy")),
     REGISTERS(Set.of("write", "read"), Set.of()),
     LISTS(Set.of("append", "read"), Set.of()),
     BANK(Set.of("transfer", "balances"), Set.of()),
-    TRANSACTIONS(Set.of("transaction"), Set.of());
+    TRANSACTIONS(Set.of("transaction"), Set.of()),
+    AVAILABILITY(Set.of("read"), Set.of());
 
     private static final Set<String> READ_ONLY = Set.of("read", "list", "copy", "balances");
     private static final Set<String> WITH_IDS = Set.of("read", "list", "copy");
@@ -48,8 +49,8 @@ enum ClientWorkload {
                 .orElseThrow(() ->
                         new IllegalArgumentException(
                                 "a client must have write and list (and optionally read and copy),"
-                                    + " write and read, append and read, transfer and balances, or"
-                                    + " transaction; got "
+                                        + " write and read, append and read, transfer and balances,"
+                                        + " transaction, or only read; got "
                                         + (operations.isEmpty()
                                                 ? "none"
                                                 : String.join(", ", operations))));
@@ -83,6 +84,21 @@ enum ClientWorkload {
             throw new IllegalArgumentException(
                     "%s must be an HTTP request; queries and commands are for write, append, read, list and copy"
                             .formatted(name));
+        }
+        if (request.collection().isPresent() && this != SET && this != AVAILABILITY) {
+            throw new IllegalArgumentException(
+                    "%s cannot use a collection; collections are for a client that writes ids and lists them"
+                            .formatted(name));
+        }
+        if (request.collection().isPresent()
+                && (name.equals("list") || name.equals("copy"))
+                && request.ids().isEmpty()) {
+            throw new IllegalArgumentException(
+                    "%s needs 'ids', the field of each document that holds the id, as in ids: $.ref"
+                            .formatted(name));
+        }
+        if (this == AVAILABILITY && request.ids().isPresent()) {
+            throw misplaced("ids", "a client that only reads", "remove it, or add write");
         }
         if (isKafka && READ_ONLY.contains(name) && request.hasContent()) {
             throw new IllegalArgumentException(
@@ -166,7 +182,9 @@ enum ClientWorkload {
                                                 ? "query"
                                                 : request.isRedis()
                                                         ? "command"
-                                                        : "path, headers or body",
+                                                        : request.collection().isPresent()
+                                                                ? "json"
+                                                                : "path, headers or body",
                                         placeholder.equals(KEY)
                                                 ? ", unless there is only one key"
                                                 : ""));
@@ -177,7 +195,10 @@ enum ClientWorkload {
     private List<String> known(String operation) {
         return switch (operation) {
             case "write", "append" -> List.of(ID, KEY);
-            case "read" -> this == SET ? List.of(ID, KEY) : List.of(KEY);
+            case "read" ->
+                    this == SET
+                            ? List.of(ID, KEY)
+                            : this == AVAILABILITY ? List.of() : List.of(KEY);
             case "transfer" -> List.of(FROM, TO, AMOUNT, ID);
             case "transaction" -> List.of(OPERATIONS, ID);
             default -> List.of();

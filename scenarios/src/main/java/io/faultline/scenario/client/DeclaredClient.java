@@ -28,6 +28,8 @@ public record DeclaredClient(
         @Setting("the database that runs the queries; default: none") Optional<SqlDatabase> sql,
         @Setting("the Redis server that runs the commands; default: none")
                 Optional<RedisDatabase> redis,
+        @Setting("the MongoDB database that has the collections; default: none")
+                Optional<MongoDbDatabase> mongodb,
         @Setting(
                         value =
                                 "the average rate of operations, at random intervals; lower while"
@@ -68,7 +70,8 @@ public record DeclaredClient(
         @Setting("appends $id to the list $key; default: none") Optional<RequestTemplate> append,
         @Setting(
                         "returns the value of $key; with list, looks up $id after its write; status"
-                                + " 404 means that there is none; default: none")
+                                + " 404 means that there is none; alone, it only has to succeed;"
+                                + " default: none")
                 Optional<RequestTemplate> read,
         @Setting("returns all stored ids; default: none") Optional<RequestTemplate> list,
         @Setting("returns the ids in a second place, which may lag and repeat them; default: none")
@@ -120,6 +123,10 @@ public record DeclaredClient(
                 "redis",
                 redis.isPresent(),
                 operations.values().stream().anyMatch(RequestTemplate::isRedis));
+        checkUse(
+                "mongodb",
+                mongodb.isPresent(),
+                operations.values().stream().anyMatch(it -> it.collection().isPresent()));
         SetupRules.check(setup, http.isPresent(), operations.values());
         if (transfer.isEmpty() && !accounts.isEmpty()) {
             throw new IllegalArgumentException("accounts apply only to transfers; remove them");
@@ -148,7 +155,11 @@ public record DeclaredClient(
                     (isUsed
                                     ? "its requests need '%1$s', as in %1$s: { hosts: NAME%2$s }"
                                     : "no request uses '%s'; remove it")
-                            .formatted(protocol, protocol.equals("sql") ? ", database: NAME" : ""));
+                            .formatted(
+                                    protocol,
+                                    List.of("sql", "mongodb").contains(protocol)
+                                            ? ", database: NAME"
+                                            : ""));
         }
     }
 
@@ -182,13 +193,29 @@ public record DeclaredClient(
         return arrivals.isPresent() || schedule.isPresent();
     }
 
+    /// Whether it changes nothing, and so shows only whether the service responds.
+    public boolean onlyReads() {
+        return ClientWorkload.of(operations().keySet()) == ClientWorkload.AVAILABILITY;
+    }
+
+    /// Whether a request names another host than the one that it is sent to.
+    boolean setsHostHeader() {
+        return Stream.concat(
+                        http.map(HttpService::headers).stream(),
+                        Stream.concat(setup.stream(), operations().values().stream())
+                                .map(RequestTemplate::headers))
+                .flatMap(it -> it.keySet().stream())
+                .anyMatch(RequestTemplate.HOST::equalsIgnoreCase);
+    }
+
     /// The longest timeout of its attempts.
     Duration timeout() {
         return Stream.of(
                         http.map(HttpService::timeout),
                         kafka.map(KafkaCluster::timeout),
                         sql.map(SqlDatabase::timeout),
-                        redis.map(RedisDatabase::timeout))
+                        redis.map(RedisDatabase::timeout),
+                        mongodb.map(MongoDbDatabase::timeout))
                 .flatMap(Optional::stream)
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
@@ -208,7 +235,7 @@ public record DeclaredClient(
     private static boolean isSameTarget(
             Optional<RequestTemplate> one, Optional<RequestTemplate> other) {
         Function<RequestTemplate, List<?>> target =
-                it -> List.of(it.target(), it.topic(), it.query(), it.command());
+                it -> List.of(it.target(), it.topic(), it.query(), it.command(), it.collection());
         return one.map(target).equals(other.map(target));
     }
 
@@ -218,7 +245,8 @@ public record DeclaredClient(
                         http.map(HttpService::hosts),
                         kafka.map(KafkaCluster::hosts),
                         sql.map(SqlDatabase::hosts),
-                        redis.map(RedisDatabase::hosts))
+                        redis.map(RedisDatabase::hosts),
+                        mongodb.map(MongoDbDatabase::hosts))
                 .flatMap(Optional::stream)
                 .flatMap(List::stream)
                 .toList();

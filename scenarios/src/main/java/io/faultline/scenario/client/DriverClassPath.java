@@ -13,17 +13,17 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// Assembles the class path of a declared client's process. An HTTP client needs only jars that
-/// ship with Faultline; Kafka, Redis and SQL clients also need their client library.
+/// ship with Faultline; the others also need their client library.
 public final class DriverClassPath {
 
     /// Without this property, SLF4J warns on standard error that it has no provider.
     private static final String VERBOSITY = "slf4j.internal.verbosity";
 
-    static final Map<String, String> PROPERTIES = Map.of(VERBOSITY, "ERROR");
+    private static final Map<String, String> PROPERTIES = Map.of(VERBOSITY, "ERROR");
 
     /// One class of each jar.
     private static final List<String> BUNDLED =
@@ -36,15 +36,19 @@ public final class DriverClassPath {
 
     private DriverClassPath() {}
 
-    /// Returns a client's class path. Maven fetches Kafka's client library, Jedis and the JDBC
-    /// driver on first use.
+    /// Returns a client's class path. Maven fetches its client libraries on first use.
     ///
-    /// @param services the backing service of each host
     /// @throws IllegalArgumentException if a library cannot be fetched
-    public static List<Path> of(
-            DeclaredClient client, Function<String, Optional<ServiceKind>> services) {
+    public static List<Path> of(DeclaredClient client, ClientServers servers) {
+        return with(libraries(client, servers));
+    }
+
+    /// The class path of the driver with some client libraries.
+    ///
+    /// @throws IllegalArgumentException if a library cannot be fetched
+    public static List<Path> with(Stream<Libraries> libraries) {
         var fetched =
-                libraries(client, services)
+                libraries
                         .map(Libraries::classPath)
                         .flatMap(text -> ClassPath.of(text, "client").places().stream());
         return Stream.concat(BUNDLED.stream().map(DriverClassPath::location), fetched)
@@ -52,13 +56,24 @@ public final class DriverClassPath {
                 .toList();
     }
 
+    /// The system properties of the driver.
+    ///
+    /// @param setsHostHeader whether its requests may have the header `Host`
+    public static Map<String, String> properties(boolean setsHostHeader) {
+        var properties = new TreeMap<>(PROPERTIES);
+        if (setsHostHeader) {
+            properties.put("jdk.httpclient.allowRestrictedHeaders", "host");
+        }
+        return properties;
+    }
+
     /// The libraries that Maven has to resolve for a client.
-    public static Stream<Libraries> libraries(
-            DeclaredClient client, Function<String, Optional<ServiceKind>> services) {
+    public static Stream<Libraries> libraries(DeclaredClient client, ClientServers servers) {
         return Stream.of(
                         client.kafka().map(_ -> ServiceKind.kafkaClients()),
                         client.redis().map(_ -> ServiceKind.jedis()),
-                        client.sql().flatMap(sql -> sql.kind(services).jdbcDriver()))
+                        client.mongodb().map(_ -> ServiceKind.mongoDbDriver()),
+                        client.sql().flatMap(sql -> sql.kind(servers).jdbcDriver()))
                 .flatMap(Optional::stream)
                 .map(library -> new Libraries(List.of(library)));
     }

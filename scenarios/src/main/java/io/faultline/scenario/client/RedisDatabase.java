@@ -15,7 +15,10 @@ public record RedisDatabase(
                                 + " name the master")
                 List<NodeId> hosts,
         @Setting(value = "the port of a single host", byDefault = "6379") int port,
-        @Setting("the password; default: none") Optional<Literal> password,
+        @Setting(
+                        "the password; default: that of --requirepass in the command of the"
+                                + " server's image, or none")
+                Optional<Literal> password,
         @Setting(value = "how long the client waits for the server", byDefault = "1s")
                 Duration timeout) {
 

@@ -8,6 +8,7 @@ import io.faultline.scenario.format.Literal;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.http.HttpRequest;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,8 +17,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The request that a declared client sends for one operation: an HTTP request, a Kafka record or
-/// topic read, a SQL statement, or a Redis command. Its texts may contain [Placeholders] such as
-/// `$id`, which the client replaces in each call.
+/// topic read, a SQL statement, a Redis command, or a MongoDB insert or query. Its texts may
+/// contain [Placeholders] such as `$id`, which the client replaces in each call.
 public record RequestTemplate(
         @Setting("the path of a GET request; default: none") Optional<String> get,
         @Setting("the path of a POST request; default: none") Optional<String> post,
@@ -35,10 +36,17 @@ public record RequestTemplate(
                         "the words of a Redis command, as in [RPUSH, orders, $id]; read, list and"
                                 + " copy take the elements of its reply")
                 List<Literal> command,
+        @Setting(
+                        "the MongoDB collection into which write inserts its json, or in which"
+                            + " read, list and copy find the documents that match theirs; default:"
+                            + " none")
+                Optional<String> collection,
         @Setting("the key of the Kafka record; default: $key") Optional<String> key,
         @Setting("the headers of the request or record") Map<String, Literal> headers,
         @Setting("the body, written as YAML and sent as JSON; default: none")
                 Optional<JsonText> json,
+        @Setting("the fields of the body, sent as application/x-www-form-urlencoded; default: none")
+                Optional<Map<String, Literal>> form,
         @Setting("the body as text; default: none, or $id for a record") Optional<String> body,
         @Setting(
                         "for read, list and copy: the JSONPath of the ids in the response, or in"
@@ -64,15 +72,19 @@ public record RequestTemplate(
                             + " service assigns it, as a JSONPath or Location")
                 Map<String, String> save) {
 
+    static final String HOST = "Host";
+
     public RequestTemplate {
         headers = Collections.unmodifiableMap(new LinkedHashMap<>(headers));
         command = List.copyOf(command);
         save = Collections.unmodifiableMap(new LinkedHashMap<>(save));
+        form = form.map(it -> Collections.unmodifiableMap(new LinkedHashMap<>(it)));
         boolean isRedis = !command.isEmpty();
         if (pageParameter
                 .filter(it ->
                         topic.isPresent()
                                 || query.isPresent()
+                                || collection.isPresent()
                                 || isRedis
                                 || !it.matches("[\\w.%-]+"))
                 .isPresent()) {
@@ -81,17 +93,33 @@ public record RequestTemplate(
                             .formatted(pageParameter.get()));
         }
         var paths = Stream.of(get, post, put, patch).flatMap(Optional::stream).toList();
-        if (paths.size() + topic.stream().count() + query.stream().count() + (isRedis ? 1 : 0)
+        if (paths.size()
+                        + Stream.of(topic, query, collection).flatMap(Optional::stream).count()
+                        + (isRedis ? 1 : 0)
                 != 1) {
             throw new IllegalArgumentException(
-                    "a request must have exactly one of get, post, put, patch, topic, query and"
-                            + " command, as in post: /orders");
+                    "a request must have exactly one of get, post, put, patch, topic, query,"
+                            + " command and collection, as in post: /orders");
         }
         if (ok.isPresent() && paths.isEmpty()) {
             throw new IllegalArgumentException("ok applies only to an HTTP request; remove it");
         }
         if (json.isPresent() && body.isPresent()) {
             throw new IllegalArgumentException("a request must not have both json and body");
+        }
+        if (form.isPresent()
+                && (paths.isEmpty() || get.isPresent() || json.isPresent() || body.isPresent())) {
+            throw new IllegalArgumentException(
+                    "form applies only to a post, put or patch without json and body; remove it");
+        }
+        if (form.filter(Map::isEmpty).isPresent()) {
+            throw new IllegalArgumentException("form must have a field, as in form: { name: $id }");
+        }
+        collection.ifPresent(name -> checkCollection(name, json));
+        if (collection.isPresent() && (body.isPresent() || !headers.isEmpty() || !save.isEmpty())) {
+            throw new IllegalArgumentException(
+                    "a collection has no body, headers or save; put the document or the filter"
+                            + " under json");
         }
         if (query.filter(String::isBlank).isPresent()) {
             throw new IllegalArgumentException(
@@ -121,6 +149,19 @@ public record RequestTemplate(
         headers.forEach(RequestTemplate::checkHeader);
     }
 
+    private static void checkCollection(String name, Optional<JsonText> json) {
+        if (name.isBlank() || name.contains("$")) {
+            throw new IllegalArgumentException(
+                    "collection must be a name without '$', as in orders; got '%s'"
+                            .formatted(name));
+        }
+        if (json.filter(it -> !it.text().stripLeading().startsWith("{")).isPresent()) {
+            throw new IllegalArgumentException(
+                    "the json of a collection must be an object, as in json: { ref: $id }; got "
+                            + json.get().text());
+        }
+    }
+
     private static void checkPath(String path) {
         if (!path.startsWith("/")) {
             throw new IllegalArgumentException(
@@ -142,7 +183,9 @@ public record RequestTemplate(
 
     static void checkHeader(String name, Literal value) {
         try {
-            HttpRequest.newBuilder().header(name, value.text());
+            // The client's process allows Host, which this one would reject.
+            HttpRequest.newBuilder()
+                    .header(HOST.equalsIgnoreCase(name) ? "X-Host" : name, value.text());
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("headers cannot be sent: " + e.getMessage(), e);
         }
@@ -184,7 +227,9 @@ public record RequestTemplate(
         return Stream.concat(
                 Stream.of(get, post, put, patch, query, key, body, json.map(JsonText::text))
                         .flatMap(Optional::stream),
-                Stream.concat(headers.values().stream(), command.stream()).map(Literal::text));
+                Stream.of(headers.values(), command, form.orElse(Map.of()).values())
+                        .flatMap(Collection::stream)
+                        .map(Literal::text));
     }
 
     List<String> placeholders() {

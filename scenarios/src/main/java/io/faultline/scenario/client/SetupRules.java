@@ -48,7 +48,8 @@ final class SetupRules {
                         .filter(it -> !it.isHttp())
                         .flatMap(RequestTemplate::texts)
                         .allMatch(text -> references.in(text).isEmpty()),
-                "a Kafka record, query or command cannot contain a saved value; remove it");
+                "a Kafka record, query, command or document cannot contain a saved value; remove"
+                        + " it");
     }
 
     private static void require(boolean holds, String problem) {

@@ -3,12 +3,12 @@ package io.faultline.scenario.client;
 import io.faultline.model.Setting;
 import io.faultline.model.cluster.NodeId;
 import io.faultline.scenario.format.Literal;
+import io.faultline.scenario.service.ContainerServer.Account;
 import io.faultline.scenario.service.ServiceKind;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /// The `sql` settings of a declared client: how it connects to PostgreSQL or MariaDB.
 public record SqlDatabase(
@@ -19,11 +19,20 @@ public record SqlDatabase(
         @Setting("the name of the database, as in the service's JDBC URL") String database,
         @Setting("the port of each host; default: 5432, or 3306 for MariaDB")
                 Optional<Integer> port,
-        @Setting(value = "the user; a backing service accepts any", byDefault = "faultline")
+        @Setting(
+                        value =
+                                "the user; a backing service accepts any, and for an image,"
+                                        + " faultline stands for the user in its environment",
+                        byDefault = SqlDatabase.ANY_USER)
                 String user,
-        @Setting("the user's password; default: none") Optional<Literal> password,
+        @Setting(
+                        "the user's password; default: the one in the environment of the server's"
+                                + " image, or none")
+                Optional<Literal> password,
         @Setting(value = "how long the client waits for the server", byDefault = "5s")
                 Duration timeout) {
+
+    static final String ANY_USER = "faultline";
 
     public SqlDatabase {
         hosts = List.copyOf(hosts);
@@ -35,22 +44,27 @@ public record SqlDatabase(
         }
     }
 
-    /// The server whose protocol the hosts speak. A program that is no backing service counts as
+    /// The server whose protocol the hosts speak. A program that shows no kind of server counts as
     /// PostgreSQL.
     ///
-    /// @param services the backing service of each host
     /// @throws IllegalArgumentException if they are not all the same kind of SQL database
-    ServiceKind kind(Function<String, Optional<ServiceKind>> services) {
+    ServiceKind kind(ClientServers servers) {
         var kinds =
                 hosts.stream()
-                        .map(host -> services.apply(host.name()).orElse(ServiceKind.POSTGRES))
+                        .map(host -> servers.kind(host).orElse(ServiceKind.POSTGRES))
                         .distinct()
                         .toList();
         if (kinds.size() > 1 || kinds.getFirst().jdbcDriver().isEmpty()) {
             throw new IllegalArgumentException(
-                    "sql.hosts must all have 'service: postgres', or all 'service: mariadb'; got %s"
+                    "sql.hosts must all have 'service: postgres', or all 'service: mariadb', or be images of one of these servers; got %s"
                             .formatted(hosts));
         }
         return kinds.getFirst();
+    }
+
+    Account account(ClientServers servers) {
+        var named = Optional.of(user).filter(it -> !it.equals(ANY_USER) || password.isPresent());
+        return servers.account(hosts.getFirst(), kind(servers), named, password)
+                .orElse(new Account(user, Optional.empty()));
     }
 }

@@ -7,8 +7,10 @@ import io.faultline.kernel.SimTime;
 import io.faultline.kernel.Simulation;
 import io.faultline.model.Part;
 import io.faultline.model.World;
+import io.faultline.scenario.Programs;
 import io.faultline.scenario.Scenario;
 import io.faultline.scenario.client.ClientProcess;
+import io.faultline.scenario.client.ClientServers;
 import io.faultline.scenario.client.Clients;
 import io.faultline.scenario.execution.AbortWatch.Ended;
 import io.faultline.scenario.format.OptionalLimit;
@@ -62,7 +64,8 @@ final class ClientPhases {
                                                     name,
                                                     List.copyOf(all.names()).indexOf(name),
                                                     client,
-                                                    scenario.system()::service,
+                                                    new ClientServers(
+                                                            ((Programs) scenario.system())::whole),
                                                     directory,
                                                     scenario.phases().verify(),
                                                     load,

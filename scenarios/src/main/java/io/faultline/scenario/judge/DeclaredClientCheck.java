@@ -115,7 +115,7 @@ final class DeclaredClientCheck {
                         .map(ClientCall::client)
                         .collect(Collectors.toSet());
         return clients.names().stream()
-                .filter(name -> !loaded.contains(name))
+                .filter(name -> !loaded.contains(name) && !clients.clients().get(name).onlyReads())
                 .findFirst()
                 .map(name ->
                         new Judgement(

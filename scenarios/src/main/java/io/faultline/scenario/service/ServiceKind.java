@@ -99,6 +99,11 @@ public enum ServiceKind {
         return library("redis.clients", "jedis");
     }
 
+    /// The client library for [#MONGODB], as `group:artifact:version`.
+    public static String mongoDbDriver() {
+        return library("org.mongodb", "mongodb-driver-sync");
+    }
+
     /// The JDBC driver as `group:artifact:version`, if the service is a SQL database.
     public Optional<String> jdbcDriver() {
         return switch (this) {

@@ -105,8 +105,15 @@ class ClientSettingsTest {
                     post: /orders             | post: /a b                   | is not a valid path
                     post: /orders             | get: /orders                 | write must use post, put or patch
                     post: /orders             | topic: orders                | its requests need 'kafka'
-                    post: /orders             | post: /a, put: /a            | exactly one of get, post, put, patch, topic, query and command
-                    post: /orders             | post: /a, headers: {Host: a} | restricted header name
+                    post: /orders             | post: /a, put: /a            | exactly one of get, post, put, patch, topic, query, command and collection
+                    post: /orders             | post: /a, headers: {Upgrade: a} | restricted header name
+                    post: /orders             | post: /a, form: {a: $id}     | form applies only to a post, put or patch without json and body
+                    get: /orders              | get: /a, form: {a: b}        | form applies only to a post, put or patch
+                    get: /orders              | post: /a, form: {}           | form must have a field
+                    get: /orders              | collection: orders           | its requests need 'mongodb', as in mongodb: { hosts: NAME, database: NAME }
+                    get: /orders              | collection: a, json: [1]     | the json of a collection must be an object
+                    get: /orders              | collection: a, body: x       | a collection has no body
+                    get: /orders, ids: "$[*].key" | collection: orders       | list needs 'ids'
                     get: /orders              | get: /a, json: "{"           | json is not valid
                     get: /orders              | query: select 1              | its requests need 'sql', as in sql: { hosts: NAME, database: NAME }
                     get: /orders              | query: select 1, body: x     | a query has no json, body or headers

@@ -1,0 +1,178 @@
+package io.faultline.driver;
+
+import com.mongodb.ErrorCategory;
+import com.mongodb.MongoClientSettings;
+import com.mongodb.MongoCredential;
+import com.mongodb.MongoException;
+import com.mongodb.MongoSecurityException;
+import com.mongodb.MongoSocketOpenException;
+import com.mongodb.MongoTimeoutException;
+import com.mongodb.MongoWriteException;
+import com.mongodb.ServerAddress;
+import com.mongodb.client.MongoClient;
+import com.mongodb.client.MongoClients;
+
+import io.faultline.driver.ProbeFinding.Column;
+import io.faultline.driver.ProbeFinding.Table;
+import io.faultline.driver.RequestException.Cause;
+
+import org.bson.BSONException;
+import org.bson.BsonDocument;
+import org.bson.json.JsonMode;
+import org.bson.json.JsonParseException;
+import org.bson.json.JsonWriterSettings;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+
+/// Sends the test client's requests to MongoDB: a write inserts one document, and any other request
+/// finds those that match a filter. The driver's own retries are off, so each call is one attempt.
+final class MongoDbTransport implements Transport {
+
+    /// As for SQL, a final read must not be the first to notice an old crash.
+    private static final int IDLE_SECONDS = 10;
+
+    /// The code of the error for an invalid filter.
+    private static final int BAD_VALUE = 2;
+
+    /// An `ObjectId` is written as services show it, so that it can be an id.
+    private static final JsonWriterSettings JSON =
+            JsonWriterSettings.builder()
+                    .outputMode(JsonMode.RELAXED)
+                    .objectIdConverter((id, json) -> json.writeString(id.toHexString()))
+                    .build();
+
+    private final DriverArguments settings;
+    private final MongoClient client;
+
+    MongoDbTransport(DriverArguments settings) {
+        this.settings = settings;
+        client = connect(settings);
+    }
+
+    /// The client connects in the background, and finds the primary of a replica set itself.
+    private static MongoClient connect(DriverArguments settings) {
+        long timeout = settings.duration("timeout").toMillis();
+        var hosts =
+                settings.words("hosts").stream()
+                        .map(host -> new ServerAddress(host, settings.number("port")))
+                        .toList();
+        var builder =
+                MongoClientSettings.builder()
+                        .retryWrites(false)
+                        .retryReads(false)
+                        .applyToClusterSettings(it ->
+                                it.hosts(hosts)
+                                        .serverSelectionTimeout(timeout, TimeUnit.MILLISECONDS))
+                        .applyToSocketSettings(it ->
+                                it.connectTimeout(timeout, TimeUnit.MILLISECONDS)
+                                        .readTimeout(timeout, TimeUnit.MILLISECONDS))
+                        .applyToConnectionPoolSettings(
+                                it -> it.maxConnectionIdleTime(IDLE_SECONDS, TimeUnit.SECONDS));
+        settings.optional("user")
+                .ifPresent(user ->
+                        builder.credential(
+                                MongoCredential.createCredential(
+                                        user,
+                                        settings.text("authSource"),
+                                        settings.optional("password").orElse("").toCharArray())));
+        return MongoClients.create(builder.build());
+    }
+
+    @Override
+    public List<String> servers(DriverArguments request) {
+        var hosts = settings.words("hosts");
+        return hosts.size() == 1 ? hosts : List.of(PRIMARY);
+    }
+
+    @Override
+    public int retries() {
+        return 0;
+    }
+
+    @Override
+    public Answer send(String server, DriverArguments request, Map<String, String> values)
+            throws RequestException {
+        boolean isWrite = request.text("operation").equals("write");
+        var json = Placeholders.fillJson(request.optional("json").orElse("{}"), values);
+        var what =
+                "%s %s in %s on %s"
+                        .formatted(
+                                isWrite ? "insert" : "find",
+                                RequestException.quote(json),
+                                request.text("collection"),
+                                server);
+        var document = parse(json, what);
+        var collection =
+                client.getDatabase(settings.text("database"))
+                        .getCollection(request.text("collection"), BsonDocument.class);
+        try {
+            if (isWrite) {
+                collection.insertOne(document);
+                return new Answer(what + " succeeded", List.of());
+            }
+            return new Answer(
+                    what + " succeeded",
+                    collection.find(document).map(it -> it.toJson(JSON)).into(new ArrayList<>()));
+        } catch (MongoTimeoutException | MongoSocketOpenException e) {
+            throw new RequestException(
+                    Cause.UNAVAILABLE, what + " could not connect: " + e.getMessage(), true);
+        } catch (MongoWriteException | MongoSecurityException e) {
+            // A write error can also report a shutdown or a failover, after the document was
+            // stored.
+            boolean isRejected =
+                    !(e instanceof MongoWriteException write)
+                            || write.getError().getCategory() == ErrorCategory.DUPLICATE_KEY;
+            throw new RequestException(
+                    isRejected ? Cause.REJECTED : Cause.UNAVAILABLE,
+                    what + " failed: " + e.getMessage(),
+                    isRejected);
+        } catch (MongoException e) {
+            boolean isInvalid = !isWrite && e.getCode() == BAD_VALUE;
+            throw new RequestException(
+                    isInvalid ? Cause.REJECTED : Cause.UNAVAILABLE,
+                    what + " failed: " + e.getMessage(),
+                    isInvalid);
+        }
+    }
+
+    /// The collections in all databases of a server, except its own.
+    static List<Column> collections(DriverArguments settings) throws RequestException {
+        var found = new ArrayList<Column>();
+        try (var server = connect(settings)) {
+            for (var database : server.listDatabaseNames().into(new TreeSet<>())) {
+                if (!List.of("admin", "config", "local").contains(database)) {
+                    for (var name :
+                            server.getDatabase(database)
+                                    .listCollectionNames()
+                                    .into(new TreeSet<>())) {
+                        found.add(
+                                new Column(
+                                        new Table(settings.text("hosts"), database, name, name),
+                                        "_id",
+                                        "_id",
+                                        "objectId",
+                                        0,
+                                        false,
+                                        true));
+                    }
+                }
+            }
+        } catch (MongoException e) {
+            throw new RequestException(e.getMessage());
+        }
+        return found;
+    }
+
+    private static BsonDocument parse(String json, String what) throws RequestException {
+        try {
+            return BsonDocument.parse(json);
+        } catch (JsonParseException | BSONException | IllegalArgumentException e) {
+            throw new RequestException(
+                    Cause.REJECTED, what + " is not valid Extended JSON: " + e.getMessage(), true);
+        }
+    }
+}

@@ -1,0 +1,137 @@
+package io.faultline.driver;
+
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What [ServiceProbe] has found in a running system. It prints each finding as one line of
+/// URL-encoded words, from which `init` reads it back.
+public sealed interface ProbeFinding {
+
+    /// The words of its line, of which the first is its kind.
+    List<Object> words();
+
+    /// A port that speaks HTTP.
+    ///
+    /// @param hostHeader the value of `Host` that the server requires; empty if it takes its own
+    ///   name
+    record Server(String host, int port, boolean usesTls, String hostHeader) {}
+
+    /// What a path was requested for.
+    enum Purpose {
+        DOCUMENT,
+        HEALTH,
+        COLLECTION
+    }
+
+    /// A successful response to a GET.
+    ///
+    /// @param path the path that has answered, after any redirects
+    /// @param body empty for [Purpose#HEALTH]
+    /// @param isProtected whether it took the account that the probe was given
+    record Page(Server server, Purpose purpose, String path, String body, boolean isProtected)
+            implements ProbeFinding {
+        @Override
+        public List<Object> words() {
+            return List.of(
+                    "page",
+                    server.host,
+                    server.port,
+                    server.usesTls,
+                    server.hostHeader,
+                    purpose,
+                    path,
+                    body,
+                    isProtected);
+        }
+    }
+
+    /// A SQL table, or a MongoDB collection.
+    ///
+    /// @param reference its name in a query, quoted if necessary
+    record Table(String host, String database, String name, String reference) {}
+
+    /// A column of a table. A collection has only `_id`, because it has no schema.
+    ///
+    /// @param reference its name in a query, quoted if necessary
+    /// @param type as in `information_schema`
+    /// @param length the most characters; 0 if there is no limit
+    record Column(
+            Table table,
+            String name,
+            String reference,
+            String type,
+            long length,
+            boolean isNullable,
+            boolean hasDefault)
+            implements ProbeFinding {
+        @Override
+        public List<Object> words() {
+            return List.of(
+                    "column",
+                    table.host,
+                    table.database,
+                    table.name,
+                    table.reference,
+                    name,
+                    reference,
+                    type,
+                    length,
+                    isNullable,
+                    hasDefault);
+        }
+    }
+
+    /// Why a server has not answered.
+    record Failure(String host, String reason) implements ProbeFinding {
+        @Override
+        public List<Object> words() {
+            return List.of("failure", host, reason);
+        }
+    }
+
+    default String line() {
+        return words().stream()
+                .map(it -> URLEncoder.encode(it.toString(), StandardCharsets.UTF_8))
+                .collect(Collectors.joining("|"));
+    }
+
+    /// Empty if the line is other output.
+    static Optional<ProbeFinding> parse(String line) {
+        var words =
+                Stream.of(line.split("\\|", -1))
+                        .skip(1)
+                        .map(it -> URLDecoder.decode(it, StandardCharsets.UTF_8))
+                        .iterator();
+        return Optional.ofNullable(
+                switch (line.split("\\|", 2)[0]) {
+                    case "page" ->
+                            new Page(
+                                    new Server(
+                                            words.next(),
+                                            Integer.parseInt(words.next()),
+                                            Boolean.parseBoolean(words.next()),
+                                            words.next()),
+                                    Purpose.valueOf(words.next()),
+                                    words.next(),
+                                    words.next(),
+                                    Boolean.parseBoolean(words.next()));
+                    case "column" ->
+                            new Column(
+                                    new Table(
+                                            words.next(), words.next(), words.next(), words.next()),
+                                    words.next(),
+                                    words.next(),
+                                    words.next(),
+                                    Long.parseLong(words.next()),
+                                    Boolean.parseBoolean(words.next()),
+                                    Boolean.parseBoolean(words.next()));
+                    case "failure" -> new Failure(words.next(), words.next());
+                    default -> null;
+                });
+    }
+}

@@ -1,0 +1,60 @@
+package io.faultline.scenario.client;
+
+import io.faultline.model.cluster.NodeId;
+import io.faultline.scenario.format.Literal;
+import io.faultline.scenario.program.ProgramSettings;
+import io.faultline.scenario.service.ContainerServer;
+import io.faultline.scenario.service.ContainerServer.Account;
+import io.faultline.scenario.service.ServiceKind;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/// What a declared client learns from the programs that it connects to: which database they run,
+/// and how to log in to one in a container.
+///
+/// @param programs the settings of a program or host
+public record ClientServers(Function<String, ProgramSettings> programs) {
+
+    Optional<ServiceKind> kind(NodeId host) {
+        return programs.apply(host.name())
+                .service()
+                .or(() -> container(host).flatMap(ContainerServer::kind));
+    }
+
+    /// The account with which a client logs in. What it does not name comes from the server's
+    /// container.
+    Optional<Account> account(
+            NodeId host, ServiceKind kind, Optional<String> user, Optional<Literal> password) {
+        var created =
+                container(host).stream()
+                        .flatMap(it -> it.accounts(kind).stream())
+                        .filter(it -> user.map(it.user()::equals).orElse(true))
+                        .findFirst();
+        return user.or(() -> created.map(Account::user))
+                .map(name ->
+                        new Account(
+                                name,
+                                password.map(Literal::text)
+                                        .or(() -> created.flatMap(Account::password))));
+    }
+
+    private Optional<ContainerServer> container(NodeId host) {
+        var settings = programs.apply(host.name());
+        return settings.image()
+                .map(image ->
+                        new ContainerServer(
+                                image.server(),
+                                settings.environment().entrySet().stream()
+                                        .collect(
+                                                Collectors.toMap(
+                                                        Map.Entry::getKey,
+                                                        it -> it.getValue().text())),
+                                settings.command().orElse(List.of()).stream()
+                                        .map(Literal::text)
+                                        .toList()));
+    }
+}

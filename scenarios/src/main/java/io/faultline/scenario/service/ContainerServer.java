@@ -1,0 +1,77 @@
+package io.faultline.scenario.service;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// What the settings of a container tell a client about the database server in it. The official
+/// images create their accounts from well-known variables.
+///
+/// @param named the server that the name of its image suggests
+/// @param command its arguments
+public record ContainerServer(
+        Optional<ServiceKind> named, Map<String, String> environment, List<String> command) {
+
+    /// @param password empty if the server asks for none, or reads it from a file
+    public record Account(String user, Optional<String> password) {}
+
+    /// The kind of server. An application may have the same variables as its database, so only one
+    /// that nothing else needs tells an image with another name.
+    public Optional<ServiceKind> kind() {
+        return named.or(() ->
+                variable(
+                                "MYSQL_ROOT_PASSWORD",
+                                "MARIADB_ROOT_PASSWORD",
+                                "MYSQL_ALLOW_EMPTY_PASSWORD",
+                                "MYSQL_RANDOM_ROOT_PASSWORD")
+                        .map(_ -> ServiceKind.MARIADB));
+    }
+
+    /// The accounts that the image creates, the one with the most rights first.
+    public List<Account> accounts(ServiceKind kind) {
+        return switch (kind) {
+            case POSTGRES ->
+                    List.of(
+                            new Account(
+                                    variable("POSTGRES_USER", "POSTGRESQL_USERNAME")
+                                            .orElse("postgres"),
+                                    variable("POSTGRES_PASSWORD", "POSTGRESQL_PASSWORD")));
+            case MARIADB -> {
+                var root =
+                        new Account(
+                                "root", variable("MARIADB_ROOT_PASSWORD", "MYSQL_ROOT_PASSWORD"));
+                var user =
+                        variable("MARIADB_USER", "MYSQL_USER")
+                                .map(it ->
+                                        new Account(
+                                                it,
+                                                variable("MARIADB_PASSWORD", "MYSQL_PASSWORD")));
+                yield Stream.concat(
+                                Stream.of(root)
+                                        .filter(it -> it.password.isPresent() || user.isEmpty()),
+                                user.stream())
+                        .toList();
+            }
+            case MONGODB ->
+                    variable("MONGO_INITDB_ROOT_USERNAME")
+                            .map(it -> new Account(it, variable("MONGO_INITDB_ROOT_PASSWORD")))
+                            .stream()
+                            .toList();
+            case REDIS -> List.of(new Account("default", requiredPassword()));
+            case KAFKA, ZOOKEEPER, ETCD -> List.of();
+        };
+    }
+
+    private Optional<String> requiredPassword() {
+        int at = command.indexOf("--requirepass");
+        return at < 0 ? Optional.empty() : command.stream().skip(at + 1).findFirst();
+    }
+
+    private Optional<String> variable(String... names) {
+        return Stream.of(names)
+                .map(environment::get)
+                .filter(it -> it != null && !it.isEmpty())
+                .findFirst();
+    }
+}
