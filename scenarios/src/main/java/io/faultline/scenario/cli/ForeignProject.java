@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A project for which `init` cannot write a scenario, because it has no Maven or Gradle build.
+/// A project without a Maven or Gradle build, and the advice to give if `init` cannot start it.
 ///
 /// @param sign the file by which it was recognised
 /// @param command an example of the command that starts such a project
@@ -74,7 +74,7 @@ record ForeignProject(Path sign, String command) {
     /// Why nothing was written, and what to do instead.
     String message() {
         return """
-        faultline: this project has %s, but init reads only Maven and Gradle builds, so nothing was written.
+        faultline: this project has %s, but init has found no way to start it, so nothing was written.
         To test the project, adapt this scenario; docs/guide/languages.md explains it:
 
           apiVersion: faultline/v2

@@ -25,16 +25,17 @@ import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 
 /// Implements `faultline init`, which writes a ready-to-run starter scenario: for the surrounding
-/// Maven or Gradle project, for an example service, or for a model of the user's system.
+/// project, for an example service, or for a model of the user's system.
 @Command(
         name = "init",
         description = {
-            "Writes a ready-to-run scenario. In a Maven or Gradle project, it runs the project with"
-                + " its backing services and a client, and is tried once without faults. In another"
-                + " kind of project, it writes nothing and shows an example. Elsewhere, or with"
-                + " --like, --shards, --machines or --zones, it models your system and prompts for"
-                + " any missing options. With --program, writes a directory with an example Java"
-                + " service and client to replace with your code.",
+            "Writes a ready-to-run scenario. In a project with a Maven or Gradle build or a Compose"
+                    + " file, or in Node.js, Python or Go, it runs the project with its backing"
+                    + " services and a client, and is tried once without faults. In another kind of"
+                    + " project, it writes nothing and shows an example. Elsewhere, or with --like,"
+                    + " --shards, --machines or --zones, it models your system and prompts for any"
+                    + " missing options. With --program, writes a directory with an example Java"
+                    + " service and client to replace with your code.",
             "For example: faultline init --like consul --shards 30 --machines 10 --zones 3"
         },
         mixinStandardHelpOptions = true)
@@ -129,15 +130,6 @@ final class InitCommand implements Callable<Integer> {
                     case TRIAL_FAILED -> next(scenario, scenario, OptionalInt.empty());
                     case TRIAL_PASSED -> next(scenario, scenario, OptionalInt.of(PROJECT_SEEDS));
                 };
-            }
-            var foreign =
-                    ProjectInitializer.candidates(scenario)
-                            .flatMap(it -> ForeignProject.in(it).stream())
-                            .findFirst();
-            if (foreign.isPresent()) {
-                spec.commandLine().getErr().print(foreign.get().message());
-                spec.commandLine().getErr().flush();
-                return Exit.INVALID_SCENARIO;
             }
         }
         file = unused(file == null ? Path.of(program ? "my-service" : "my-system.yaml") : file);

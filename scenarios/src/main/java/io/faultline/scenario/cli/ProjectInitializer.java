@@ -2,8 +2,14 @@ package io.faultline.scenario.cli;
 
 import io.faultline.report.text.Launcher;
 import io.faultline.report.text.Printable;
+import io.faultline.scenario.ScenarioException;
+import io.faultline.scenario.format.Names;
+import io.faultline.scenario.init.CommandStack;
+import io.faultline.scenario.init.ComposeStack;
 import io.faultline.scenario.init.DraftSelection;
 import io.faultline.scenario.init.ProjectScenario;
+import io.faultline.scenario.init.Stack;
+import io.faultline.scenario.init.SurveyedScenario;
 import io.faultline.toolchain.FirstBuild;
 import io.faultline.toolchain.Project;
 
@@ -18,8 +24,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// Implements `faultline init` inside a Maven or Gradle project: builds the project, generates a
-/// scenario that runs it, tries the scenario once without faults and writes it.
+/// Implements `faultline init` inside a project: generates a scenario that runs its Maven or Gradle
+/// build, its Compose file or its command, tries the scenario once without faults and writes it.
 ///
 /// @param directory the absolute path of the project
 record ProjectInitializer(Path directory) {
@@ -36,14 +42,25 @@ record ProjectInitializer(Path directory) {
         TRIAL_PASSED
     }
 
-    /// The Maven or Gradle project that a scenario file would belong to.
+    /// The project that a scenario file would belong to. A Maven or Gradle build comes first.
     static Optional<ProjectInitializer> around(Path file) {
-        return candidates(file).filter(Project::isIn).findFirst().map(ProjectInitializer::new);
+        return candidates(file)
+                .filter(Project::isIn)
+                .findFirst()
+                .or(() ->
+                        candidates(file)
+                                .filter(it ->
+                                        ForeignProject.in(it).isPresent()
+                                                || ComposeStack.namedFiles(it, System.getenv())
+                                                        .stream()
+                                                        .anyMatch(Files::isRegularFile))
+                                .findFirst())
+                .map(ProjectInitializer::new);
     }
 
     /// The directories between a file and the working directory, the nearest first. Faultline's own
     /// checkout does not count.
-    static Stream<Path> candidates(Path file) {
+    private static Stream<Path> candidates(Path file) {
         var here = Path.of("").toAbsolutePath();
         var own =
                 Optional.ofNullable(System.getProperty(Launcher.HOME))
@@ -66,6 +83,53 @@ record ProjectInitializer(Path directory) {
                 };
         var folder =
                 Files.createDirectories(file.toAbsolutePath().normalize().getParent()).toRealPath();
+        return Project.isIn(directory)
+                ? writeForBuild(file, folder, command, progress)
+                : writeForStack(file, folder, command, progress);
+    }
+
+    private Outcome writeForStack(
+            Path file, Path folder, CommandLine command, Consumer<String> progress)
+            throws IOException {
+        DraftSelection draft;
+        try {
+            var stack = stack(folder, progress);
+            if (stack.isEmpty()) {
+                command.getErr().print(ForeignProject.in(directory).orElseThrow().message());
+                command.getErr().flush();
+                return Outcome.NOT_WRITTEN;
+            }
+            draft = new DraftSelection(new SurveyedScenario(stack.get(), progress), progress);
+        } catch (IllegalArgumentException | ScenarioException e) {
+            e.getMessage().lines().forEach(progress);
+            progress.accept(
+                    "the system cannot be started, so nothing was written; correct this, and run"
+                            + " init again"
+                            + MODEL);
+            return Outcome.NOT_WRITTEN;
+        }
+        return report(draft, file, Optional.empty(), command);
+    }
+
+    /// A Compose file with only databases serves a program that runs outside it.
+    private Optional<Stack> stack(Path folder, Consumer<String> progress) throws IOException {
+        var compose = ComposeStack.in(directory.toRealPath(), folder, System.getenv());
+        if (compose.filter(ComposeStack::hasApplication).isPresent()) {
+            return Optional.of(compose.get());
+        }
+        var others = ComposeStack.otherFiles(directory);
+        if (compose.isEmpty() && !others.isEmpty()) {
+            progress.accept(
+                    "to use a Compose file, name it in COMPOSE_FILE, as for docker compose; the"
+                            + " project has "
+                            + Names.listed(others.stream().map(Path::toString).toList()));
+        }
+        return CommandStack.in(directory.toRealPath(), folder, progress).or(() -> compose);
+    }
+
+    private Outcome writeForBuild(
+            Path file, Path folder, CommandLine command, Consumer<String> progress)
+            throws IOException {
         DraftSelection draft;
         Optional<Path> files;
         try {
@@ -88,6 +152,15 @@ record ProjectInitializer(Path directory) {
                             + MODEL);
             return Outcome.NOT_WRITTEN;
         }
+        return report(draft, file, files, command);
+    }
+
+    /// Writes the scenario, and prints what it is based on.
+    ///
+    /// @param files the directory of links that was made for it, if any
+    private static Outcome report(
+            DraftSelection draft, Path file, Optional<Path> files, CommandLine command)
+            throws IOException {
         Files.writeString(file, draft.text(), StandardOpenOption.CREATE_NEW);
         var out = command.getOut();
         BiConsumer<String, String> print =
@@ -100,8 +173,8 @@ record ProjectInitializer(Path directory) {
         if (failure.isPresent()) {
             print.accept("failed", failure.get());
             print.accept("logs", "" + draft.writeLogs(Results.folder(draft.name(), "init")));
-        } else if (draft.hasClient()) {
-            print.accept("ready", "without faults, the client's writes succeed and are all listed");
+        } else {
+            draft.evidence().ifPresent(it -> print.accept("ready", "without faults, " + it));
         }
         files.ifPresent(
                 links -> print.accept("written", "" + file.resolveSibling(links.getFileName())));

@@ -4,6 +4,7 @@ import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.Yaml.Entry;
 import io.faultline.scenario.format.Yaml.Mapping;
+import io.faultline.scenario.format.Yaml.Scalar;
 
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -13,7 +14,7 @@ import java.util.Optional;
 
 /// Parses a `.env` file or an `env_file`: lines of `NAME=VALUE` with comments, quotes and
 /// variables.
-final class EnvFile {
+public final class EnvFile {
 
     private static final String ESCAPES = "abfnrtv\\";
     private static final String ESCAPED = "\007\b\f\n\r\t\013\\";
@@ -29,6 +30,19 @@ final class EnvFile {
         this.lines = text.lines().toList();
         this.variables = variables;
         this.problems = problems;
+    }
+
+    /// The variables of a file, without any from the process. Invalid lines are left out.
+    public static Map<String, String> variables(String text) {
+        var problems = new Problems();
+        var variables = new LinkedHashMap<String, String>();
+        for (var entry :
+                new EnvFile("", text, new Variables(Map.of(), problems), problems)
+                        .read(Map.of(), false)
+                        .entries()) {
+            variables.put(entry.name(), ((Scalar) entry.value()).text());
+        }
+        return variables;
     }
 
     /// @param earlier the variables of earlier files, to which this file may refer

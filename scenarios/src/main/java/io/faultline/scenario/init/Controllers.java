@@ -132,6 +132,7 @@ final class Controllers {
                 parameters,
                 options,
                 body,
+                false,
                 types.of(owner.resolve(result)));
     }
 

@@ -33,9 +33,6 @@ import java.util.function.Consumer;
 /// it shows which of them become ready.
 final class DraftRun {
 
-    /// The time for services that find each other through a registry.
-    static final String SLOW_START = "180s";
-
     private final SystemUnderTest system;
     private final Run run;
     private final Map<String, ClientDraft> clients;
@@ -53,7 +50,7 @@ final class DraftRun {
     }
 
     static DraftRun of(
-            ProjectScenario scenario,
+            ScenarioDraft scenario,
             List<ClientDraft> drafts,
             boolean isReplicated,
             Consumer<String> progress) {
@@ -63,54 +60,38 @@ final class DraftRun {
                         ClientDraft.NAME
                                 + (drafts.size() == 1 ? "" : (char) ('a' + clients.size())),
                         draft));
-        var settings =
-                ProjectScenario.map("readyWithin", scenario.isSlowToConnect() ? SLOW_START : "12s");
+        var settings = ScenarioDraft.map("readyWithin", scenario.trialReadyWithin());
         clients.forEach((name, draft) ->
                 settings.put(
-                        name, drafts.size() == 1 ? draft.settings(name) : distinct(name, draft)));
+                        name,
+                        drafts.size() == 1 ? draft.settings(name) : draft.sharedSettings(name)));
         // One client writes enough to fill more than a default page.
         var rest =
                 drafts.isEmpty()
-                        ? ProjectScenario.yaml("phases", Map.of("chaos", "10s"))
-                        : ProjectScenario.yaml(
+                        ? ScenarioDraft.yaml("phases", Map.of("chaos", "10s"))
+                        : ScenarioDraft.yaml(
                                 "clients",
                                 settings,
                                 "expect",
-                                Map.of("always", List.of(drafts.getFirst().workload().check())),
+                                drafts.getFirst().expectations(),
                                 "phases",
-                                ProjectScenario.map(
+                                ScenarioDraft.map(
                                         "chaos",
                                         drafts.size() == 1 ? "4s" : "1ms",
                                         "quiet",
                                         "2s",
                                         "verify",
                                         "4s"));
-        var source =
-                new Source(
-                        "draft",
-                        scenario.system(isReplicated) + rest,
-                        Optional.of(scenario.folder()));
         return new DraftRun(
-                new ScenarioParser(Vocabulary.ANY, progress)
-                        .read(source, Map.of())
-                        .build(progress)
-                        .scenario(),
-                clients);
+                build(scenario.system(isReplicated) + rest, scenario.folder(), progress), clients);
     }
 
-    /// Clients that save assigned ids must not share a write or a list. That does not matter for
-    /// becoming ready, so a URL parameter and a table alias tell them apart.
-    private static Map<String, Object> distinct(String name, ClientDraft draft) {
-        var settings = draft.settings(name);
-        if (draft.workload().source() == WorkloadDraft.Source.TABLE) {
-            var write = new LinkedHashMap<>(draft.workload().write());
-            write.compute(
-                    "post", (_, path) -> path + (path.toString().contains("?") ? "&" : "?") + name);
-            settings.put("write", write);
-            settings.put(
-                    "list", Map.of("query", draft.workload().list().get("query") + " " + name));
-        }
-        return settings;
+    /// @throws ScenarioException if the draft is invalid, or a program cannot be prepared
+    static Scenario build(String text, Path folder, Consumer<String> progress) {
+        return new ScenarioParser(Vocabulary.ANY, progress)
+                .read(new Source("draft", text, Optional.of(folder)), Map.of())
+                .build(progress)
+                .scenario();
     }
 
     /// The clients that have written an id and found it in their list.
@@ -150,7 +131,7 @@ final class DraftRun {
 
     private String program(String host) {
         return clients.values().stream()
-                .map(it -> it.program().name)
+                .map(it -> it.target().name())
                 .filter(it -> host.equals(it + "1") || host.equals(it + "2"))
                 .findFirst()
                 .orElse(host);
@@ -178,19 +159,15 @@ final class DraftRun {
         boolean hasWritten =
                 ClientHistory.of(trace).calls().stream()
                         .anyMatch(it -> it.mutates() && it.status() == ClientCall.Status.OK);
-        var operation =
-                hasWritten
-                        ? "list"
-                        : draft.login(ClientDraft.NAME).steps().isEmpty() ? "write" : "setup";
         var thrown =
                 StartupFailure.lastException(
                                 trace,
-                                host -> program(host).equals(draft.program().name),
+                                host -> program(host).equals(draft.target().name()),
                                 decisive.map(it -> it.witness().orElse(0)).orElse(0))
                         .filter(_ -> ready().isEmpty())
-                        .map(it -> "; %s printed: %s".formatted(draft.program().name, it));
+                        .map(it -> "; %s printed: %s".formatted(draft.target().name(), it));
         return new Failure(
-                "clients." + ClientDraft.NAME + "." + operation,
+                "clients." + ClientDraft.NAME + "." + draft.suspect(hasWritten),
                 finding + thrown.orElse(""),
                 false);
     }

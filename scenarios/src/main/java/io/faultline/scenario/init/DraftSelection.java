@@ -12,36 +12,41 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// Selects a working scenario for `init` by testing the candidates in short trial runs
 /// ([DraftRun]), and holds the result.
 ///
 /// The most promising client is tried first, with one replica. If it fails, all others are tried in
-/// one run, and each client that becomes ready is confirmed alone. A second replica is added if the
-/// result also works with it.
+/// one run, and each client that becomes ready is confirmed alone. If none works, a client that
+/// only reads may take their place. A second replica is added if the result also works with it.
 public final class DraftSelection {
 
     private static final int MAX_CONFIRMATIONS = 3;
     private static final int MAX_CLIENTS = 12;
 
-    private final ProjectScenario scenario;
+    private final ScenarioDraft scenario;
     private final Consumer<String> progress;
-    private final List<String> warnings;
-    private ProjectScenario.Choice choice;
+    private final List<String> warnings = new ArrayList<>();
+    private ScenarioDraft.Choice choice;
     private DraftRun trial;
 
     /// Runs the trials.
     ///
     /// @param progress receives a progress message before each trial
-    public DraftSelection(ProjectScenario scenario, Consumer<String> progress) {
+    public DraftSelection(ScenarioDraft scenario, Consumer<String> progress) {
         this.scenario = scenario;
         this.progress = progress;
-        this.warnings = new ArrayList<>(scenario.warnings());
         var clients = scenario.clients().stream().limit(MAX_CLIENTS).toList();
         progress.accept("trying the draft without faults");
-        choose(clients.stream().findFirst());
+        choose(clients.stream().findFirst().or(scenario::fallback));
         if (trial.failure().filter(it -> !it.isStart()).isPresent() && clients.size() > 1) {
             tryOthers(clients.subList(1, clients.size()));
+        }
+        if (!clients.isEmpty() && !choice.client().orElseThrow().needsAccount()) {
+            trial.failure()
+                    .filter(it -> !it.isStart() && scenario.fallback().isPresent())
+                    .ifPresent(this::fallBack);
         }
         if (scenario.canBeReplicated() && trial.failure().isEmpty()) {
             progress.accept("trying it with two replicas");
@@ -53,13 +58,21 @@ public final class DraftSelection {
                                             "the scenario has one replica, because two fail without"
                                                     + " any fault, which may be a defect: "
                                                     + failure.cause()),
-                            () -> choice = new ProjectScenario.Choice(choice.client(), true));
+                            () -> choice = new ScenarioDraft.Choice(choice.client(), true));
         }
     }
 
     private void choose(Optional<ClientDraft> client) {
-        choice = new ProjectScenario.Choice(client, false);
+        choice = new ScenarioDraft.Choice(client, false);
         trial = DraftRun.of(scenario, client.stream().toList(), false, progress);
+    }
+
+    private void fallBack(DraftRun.Failure failure) {
+        warnings.add(
+                "no drafted write passed its trial; the best one failed with: "
+                        + Quantity.inMilliseconds(failure.cause()));
+        progress.accept("trying a client that only reads");
+        choose(scenario.fallback());
     }
 
     private void tryOthers(List<ClientDraft> others) {
@@ -78,12 +91,13 @@ public final class DraftSelection {
         }
         choice = first;
         trial = firstTrial;
-        if (trial.failure().filter(it -> it.setting().endsWith("setup")).isPresent()) {
+        if (scenario.fallback().isEmpty()
+                && trial.failure().filter(it -> it.setting().endsWith("setup")).isPresent()) {
             // A registration does not give access, so the user has to name an account.
             others.stream()
-                    .filter(it -> it.login(ClientDraft.NAME).needsAccount())
+                    .filter(ClientDraft::needsAccount)
                     .findFirst()
-                    .ifPresent(it -> choice = new ProjectScenario.Choice(Optional.of(it), false));
+                    .ifPresent(it -> choice = new ScenarioDraft.Choice(Optional.of(it), false));
         }
     }
 
@@ -103,7 +117,7 @@ public final class DraftSelection {
 
     /// What limits the meaning of a search, one line each.
     public List<String> warnings() {
-        return warnings;
+        return Stream.concat(scenario.warnings(choice).stream(), warnings.stream()).toList();
     }
 
     /// The addresses that the programs never reached in the deciding trial, one line each.
@@ -116,9 +130,9 @@ public final class DraftSelection {
         return scenario.gaps(choice);
     }
 
-    /// Whether the scenario checks data.
-    public boolean hasClient() {
-        return choice.client().isPresent();
+    /// What the trial shows if it has passed; empty if the scenario has no client.
+    public Optional<String> evidence() {
+        return choice.client().map(ClientDraft::evidence);
     }
 
     /// Why the scenario does not work yet, with the line to edit.

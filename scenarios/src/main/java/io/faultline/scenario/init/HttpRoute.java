@@ -1,5 +1,7 @@
 package io.faultline.scenario.init;
 
+import io.faultline.model.RecordCopier;
+
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -13,6 +15,7 @@ import java.util.stream.Stream;
 /// @param headers the required request headers
 /// @param parameters the required query parameters
 /// @param options the optional query parameters
+/// @param isForm whether the body is sent as a form instead of JSON
 record HttpRoute(
         String method,
         String path,
@@ -20,6 +23,7 @@ record HttpRoute(
         List<String> parameters,
         List<String> options,
         Optional<JsonType> body,
+        boolean isForm,
         JsonType result) {
 
     boolean isPost() {
@@ -28,7 +32,15 @@ record HttpRoute(
 
     /// The last segment of its path, in lower case.
     String noun() {
-        return path.substring(path.lastIndexOf('/') + 1).toLowerCase(Locale.ROOT);
+        var plain = join(path);
+        return plain.substring(plain.lastIndexOf('/') + 1).toLowerCase(Locale.ROOT);
+    }
+
+    /// The same route below a base path. It keeps a final slash, which some frameworks require.
+    HttpRoute below(String base) {
+        var joined = join(base, path);
+        return RecordCopier.in(
+                this, "path", path.endsWith("/") && !joined.endsWith("/") ? joined + "/" : joined);
     }
 
     /// Joins parts of a path, whatever slashes they begin or end with.

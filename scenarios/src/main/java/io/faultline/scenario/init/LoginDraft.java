@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// A guessed login sequence for the client that `init` generates: setup requests to routes that
@@ -29,6 +30,7 @@ record LoginDraft(
                     "authenticate",
                     "auth",
                     "token",
+                    "access-token",
                     "session",
                     "sessions");
     private static final List<String> REGISTRATIONS =
@@ -56,7 +58,15 @@ record LoginDraft(
                         .or(() ->
                                 Optional.of("$")
                                         .filter(_ -> login.get().result().kind() == Kind.TEXT));
-        var step = step(login.get(), user);
+        // OAuth's form calls the account a username, even if the service knows only addresses.
+        boolean isAddress =
+                login.get().isForm()
+                        && withPassword(api, REGISTRATIONS)
+                                .filter(it ->
+                                        !hasField(it, "username"::equals)
+                                                && hasField(it, name -> name.contains("email")))
+                                .isPresent();
+        var step = step(login.get(), user, isAddress ? address(user) : user);
         token.ifPresent(path -> step.put("save", Map.of("token", path)));
         var headers =
                 token.isEmpty()
@@ -74,7 +84,7 @@ record LoginDraft(
                                 drafts.add(
                                         new LoginDraft(
                                                 List.of(registration, login.get()),
-                                                List.of(step(registration, user), step),
+                                                List.of(step(registration, user, user), step),
                                                 it))));
         drafts.add(new LoginDraft(List.of(login.get()), List.of(step), headers.getFirst()));
         return drafts;
@@ -94,35 +104,45 @@ record LoginDraft(
     }
 
     static boolean hasPassword(HttpRoute route) {
-        return route.body().stream()
-                .flatMap(it -> it.scalars().keySet().stream())
-                .anyMatch(path -> plain(path).contains("password"));
+        return hasField(route, name -> name.contains("password"));
     }
 
-    private static Map<String, Object> step(HttpRoute route, String user) {
+    private static boolean hasField(HttpRoute route, Predicate<String> name) {
+        return route.body().stream()
+                .flatMap(it -> it.scalars().keySet().stream())
+                .map(LoginDraft::plain)
+                .anyMatch(name);
+    }
+
+    private static String address(String user) {
+        return user + "@example.com";
+    }
+
+    /// @param account the value of a field that names the user
+    private static Map<String, Object> step(HttpRoute route, String user, String account) {
+        var request = new SampleRequest(route);
         var step = new LinkedHashMap<String, Object>();
         step.put("post", route.path());
         step.put(
-                "json",
-                new SampleRequest(route)
-                        .json((path, type) -> {
-                            var name = plain(path);
-                            if (name.contains("password")) {
-                                return Optional.of(PASSWORD);
-                            }
-                            if (NAMES.contains(name)) {
-                                return Optional.of(user);
-                            }
-                            return Optional.<Object>of(user + "@example.com")
-                                    .filter(_ ->
-                                            name.contains("email")
-                                                    || type.constraints()
-                                                            .example()
-                                                            .equals(
-                                                                    JsonType.formatted("email")
-                                                                            .constraints()
-                                                                            .example()));
-                        }));
+                request.bodyKey(),
+                request.json((path, type) -> {
+                    var name = plain(path);
+                    if (name.contains("password")) {
+                        return Optional.of(PASSWORD);
+                    }
+                    if (NAMES.contains(name)) {
+                        return Optional.of(account);
+                    }
+                    return Optional.<Object>of(address(user))
+                            .filter(_ ->
+                                    name.contains("email")
+                                            || type.constraints()
+                                                    .example()
+                                                    .equals(
+                                                            JsonType.formatted("email")
+                                                                    .constraints()
+                                                                    .example()));
+                }));
         return step;
     }
 

@@ -8,6 +8,7 @@ import io.swagger.v3.oas.models.Operation;
 import io.swagger.v3.oas.models.media.Content;
 import io.swagger.v3.oas.models.media.Schema;
 import io.swagger.v3.oas.models.parameters.Parameter;
+import io.swagger.v3.oas.models.parameters.RequestBody;
 import io.swagger.v3.oas.models.security.SecurityScheme;
 import io.swagger.v3.parser.OpenAPIV3Parser;
 import io.swagger.v3.parser.core.models.ParseOptions;
@@ -26,6 +27,8 @@ import java.util.stream.Stream;
 /// The routes, examples and security schemes of an OpenAPI 3 document. References to other files or
 /// URLs are not followed.
 final class OpenApiDocument {
+
+    static final String FORM = "application/x-www-form-urlencoded";
 
     private final OpenAPI api;
     private final Components components;
@@ -100,10 +103,12 @@ final class OpenApiDocument {
                         .flatMap(it ->
                                 resolved(it, it.get$ref(), components.getParameters()).stream())
                         .toList();
-        var body =
+        var content =
                 Optional.ofNullable(operation.getRequestBody())
                         .flatMap(it -> resolved(it, it.get$ref(), components.getRequestBodies()))
-                        .flatMap(it -> json(it.getContent()));
+                        .map(RequestBody::getContent);
+        var json = content.flatMap(this::json);
+        var form = content.map(it -> it.get(FORM)).map(it -> type(it.getSchema(), 0));
         var result =
                 Stream.ofNullable(operation.getResponses())
                         .flatMap(it -> it.entrySet().stream())
@@ -119,11 +124,12 @@ final class OpenApiDocument {
                         .orElse(JsonType.UNKNOWN);
         return new HttpRoute(
                 method,
-                HttpRoute.join(path),
+                path,
                 names(parameters, "header", true),
                 names(parameters, "query", true),
                 names(parameters, "query", false),
-                body,
+                json.or(() -> form),
+                json.isEmpty() && form.isPresent(),
                 result);
     }
 

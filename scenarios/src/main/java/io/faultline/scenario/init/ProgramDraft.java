@@ -156,7 +156,7 @@ final class ProgramDraft {
                 : container.filter(it -> it.name().equals(url.getHost())).isPresent();
     }
 
-    private static Optional<URI> httpUrl(String text) {
+    static Optional<URI> httpUrl(String text) {
         try {
             return Optional.of(new URI(text))
                     .filter(it ->
@@ -167,7 +167,49 @@ final class ProgramDraft {
         }
     }
 
-    boolean usesTls() {
+    /// The clients that may work, each with its first way to log in.
+    Stream<WritingClient> clients() {
+        return target().stream()
+                .flatMap(target ->
+                        WorkloadDraft.of(api, this::stores).stream()
+                                .map(it -> new WritingClient(target, it, 0)));
+    }
+
+    private Optional<ClientTarget> target() {
+        return port.map(
+                it -> new ClientTarget(name, it, usesTls(), Map.of(), basicAuthentication(), api));
+    }
+
+    private List<WorkloadDraft> stores(SampleRequest request, String noun) {
+        var drafts = new ArrayList<WorkloadDraft>();
+        services.database()
+                .ifPresent(database ->
+                        drafts.addAll(
+                                WorkloadDraft.byTable(
+                                        request,
+                                        noun,
+                                        Map.of(
+                                                "sql",
+                                                ScenarioDraft.map(
+                                                        "hosts",
+                                                        List.of(database.host()),
+                                                        "database",
+                                                        escaped(database.name()))))));
+        for (var topic : services.topics()) {
+            drafts.addAll(
+                    WorkloadDraft.byTopic(
+                            request,
+                            topic,
+                            Map.of(
+                                    "kafka",
+                                    Map.of(
+                                            "hosts",
+                                            List.of(services.hosts.get(ServiceKind.KAFKA))))));
+        }
+        return drafts;
+    }
+
+    private boolean usesTls() {
         return dependencies.has("spring-boot")
                 && !config.get("server.ssl.enabled").equals(Optional.of("false"))
                 && Stream.of("server.ssl.key-store", "server.ssl.bundle", "server.ssl.certificate")
@@ -175,18 +217,18 @@ final class ProgramDraft {
     }
 
     /// The header for the account that Spring Security's settings define.
-    Map<String, String> basicAuthentication() {
+    private Map<String, String> basicAuthentication() {
         return config.get("spring.security.user.password")
                 .map(password ->
                         config.get("spring.security.user.name").orElse("user") + ":" + password)
-                .map(it ->
-                        Map.of(
-                                "Authorization",
-                                "Basic "
-                                        + Base64.getEncoder()
-                                                .encodeToString(
-                                                        it.getBytes(StandardCharsets.UTF_8))))
+                .map(it -> Map.of("Authorization", basic(it)))
                 .orElse(Map.of());
+    }
+
+    /// The value of `Authorization` for `USER:PASSWORD`.
+    static String basic(String account) {
+        return "Basic "
+                + Base64.getEncoder().encodeToString(account.getBytes(StandardCharsets.UTF_8));
     }
 
     /// The files that the program needs, by their paths in its working directory.

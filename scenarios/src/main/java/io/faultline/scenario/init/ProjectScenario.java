@@ -1,9 +1,6 @@
 package io.faultline.scenario.init;
 
 import io.faultline.scenario.Scenario;
-import io.faultline.scenario.format.Unbinder;
-import io.faultline.scenario.format.Yaml.Mapping;
-import io.faultline.scenario.format.YamlWriter;
 import io.faultline.scenario.service.ServiceKind;
 import io.faultline.toolchain.Project;
 import io.faultline.toolchain.ProjectModule;
@@ -13,10 +10,10 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -26,41 +23,12 @@ import java.util.stream.Stream;
 
 /// Generates a scenario file for a user's built Java project, for the `init` command. The scenario
 /// has a program for each service module, their databases and brokers, a client and random faults.
-public final class ProjectScenario {
-
-    /// The directory beside the scenario that links to the files of programs.
-    private static final String FILES = "faultline-files";
-
-    private static final int MAX_NAME = 40;
-
-    private static final Map<ServiceKind, String> HOSTS =
-            Map.of(
-                    ServiceKind.POSTGRES,
-                    "db",
-                    ServiceKind.MARIADB,
-                    "mariadb",
-                    ServiceKind.MONGODB,
-                    "mongodb",
-                    ServiceKind.REDIS,
-                    "cache",
-                    ServiceKind.KAFKA,
-                    "events",
-                    ServiceKind.ZOOKEEPER,
-                    "zk");
-
-    /// Names that a program cannot have, besides those of the backing services.
-    private static final List<String> RESERVED =
-            List.of(ClientDraft.NAME, "coordinator", "libraries");
+public final class ProjectScenario extends ScenarioDraft {
 
     private final Project project;
     private final Path folder;
     private final ComposeFile compose;
     private final List<ProgramDraft> programs = new ArrayList<>();
-
-    /// The choices that the project does not determine.
-    ///
-    /// @param isReplicated whether the program runs on two hosts
-    record Choice(Optional<ClientDraft> client, boolean isReplicated) {}
 
     /// @param modules the modules of the build; at least one has a main class
     /// @param folder the real path of the directory of the scenario file
@@ -147,15 +115,7 @@ public final class ProjectScenario {
                 .orElseThrow();
     }
 
-    /// Converts a text to a valid host name; empty if that is not possible.
-    private static String hostname(String text) {
-        var name =
-                text.toLowerCase(Locale.ROOT)
-                        .replaceAll("[^a-z0-9]+", "-")
-                        .replaceAll("^[^a-z]+|-$", "");
-        return name.length() > MAX_NAME ? "" : name;
-    }
-
+    @Override
     String name() {
         return programs.size() == 1
                 ? programs.getFirst().name
@@ -164,23 +124,32 @@ public final class ProjectScenario {
                         .orElse("app");
     }
 
+    @Override
     Path folder() {
         return folder;
     }
 
+    @Override
     List<ClientDraft> clients() {
-        return ClientDraft.of(programs);
+        return WritingClient.withLogins(
+                programs.stream()
+                        .flatMap(ProgramDraft::clients)
+                        .sorted(Comparator.comparing(it -> it.workload().source())));
     }
 
     /// Replicas share data only through a backing service. Other programs would need a load
     /// balancer to reach them.
+    @Override
     boolean canBeReplicated() {
         return programs.size() == 1 && !programs.getFirst().services.hosts.isEmpty();
     }
 
-    /// Whether services find each other through Eureka, whose caches take minutes to fill.
-    boolean isSlowToConnect() {
-        return programs.stream().anyMatch(it -> it.dependencies.has("eureka-client"));
+    /// Services may find each other through Eureka, whose caches take minutes to fill.
+    @Override
+    Optional<String> readyWithin() {
+        return Optional.of("180s")
+                .filter(_ ->
+                        programs.stream().anyMatch(it -> it.dependencies.has("eureka-client")));
     }
 
     /// Links the files of the programs into a directory beside the scenario, so that runs get their
@@ -202,18 +171,18 @@ public final class ProjectScenario {
                 .filter(_ -> programs.stream().anyMatch(it -> !it.files().isEmpty()));
     }
 
-    /// What was found in the project, one line each.
+    @Override
     List<String> findings(Choice choice) {
         var lines = new ArrayList<String>();
         programs.forEach(it -> lines.addAll(it.findings(folder)));
         hosts().forEach((service, host) ->
                 lines.add(host + ": " + io.faultline.model.Kind.name(service)));
-        choice.client.ifPresent(it -> lines.addAll(it.findings()));
+        choice.client().ifPresent(it -> lines.addAll(it.findings()));
         return lines;
     }
 
-    /// What limits the meaning of a search, one line each.
-    List<String> warnings() {
+    @Override
+    List<String> warnings(Choice choice) {
         var mySql =
                 programs.stream()
                         .flatMap(it -> it.services.database().stream())
@@ -224,14 +193,14 @@ public final class ProjectScenario {
                 .toList();
     }
 
-    /// What the user has to complete, one line each.
+    @Override
     List<String> gaps(Choice choice) {
         var gaps =
                 programs.stream()
                         .flatMap(it -> it.gaps().stream())
                         .distinct()
                         .collect(Collectors.toCollection(ArrayList::new));
-        if (choice.client.isEmpty()) {
+        if (choice.client().isEmpty()) {
             if (programs.stream().allMatch(it -> it.port.isEmpty())) {
                 gaps.add("set the client's port; the configuration names none");
             }
@@ -240,8 +209,8 @@ public final class ProjectScenario {
                             + " stored ids (list); "
                             + knownRoutes());
             gaps.add("then uncomment clients and expect; until then, no data is checked");
-        } else if (choice.client.get().login(ClientDraft.NAME).needsAccount()) {
-            gaps.add("put the name and password of an existing account into the client's setup");
+        } else if (choice.client().get().needsAccount()) {
+            gaps.add(NEEDS_ACCOUNT);
         }
         return gaps;
     }
@@ -258,68 +227,19 @@ public final class ProjectScenario {
                 : "the routes include " + String.join(", ", routes);
     }
 
-    /// The scenario file. Without a client, it has an example of one as a comment.
-    String text(Choice choice) {
-        var clients =
-                clients(
-                        Map.of(
-                                ClientDraft.NAME,
-                                choice.client
-                                        .map(it -> it.settings(ClientDraft.NAME))
-                                        .orElseGet(this::exampleClient)));
-        if (isSlowToConnect()) {
-            clients.put("readyWithin", DraftRun.SLOW_START);
-        }
-        var checks =
-                yaml(
-                        "clients",
-                        clients,
-                        "expect",
-                        map(
-                                "always",
-                                List.of(
-                                        choice.client
-                                                .map(it -> it.workload().check())
-                                                .orElse("exactly-once"))));
-        return Stream.concat(
-                                gaps(choice).stream().map("To do: "::concat),
-                                warnings().stream().map("Note: "::concat))
-                        .map(YamlWriter::comment)
-                        .collect(Collectors.joining())
-                + system(choice.isReplicated)
-                + (choice.client.isPresent()
-                        ? checks
-                        : checks.lines().map(YamlWriter::comment).collect(Collectors.joining())
-                                + yaml(
-                                        "phases",
-                                        map("warmup", "10s", "chaos", "30s", "quiet", "15s")))
-                + yaml("swarm", map("faults", 6));
-    }
-
-    private static Map<String, Object> clients(Map<String, Object> named) {
-        return new LinkedHashMap<>(named);
-    }
-
-    private Map<String, Object> exampleClient() {
+    @Override
+    ClientTarget exampleTarget() {
         var program = programs.getFirst();
-        return map(
-                "http",
-                map(
-                        "hosts",
-                        List.of(program.name),
-                        "port",
-                        program.port.orElse(ProgramDraft.DEFAULT_PORT),
-                        "timeout",
-                        "2s",
-                        "retries",
-                        0),
-                "write",
-                map("post", "/PATH", "json", map("key", SampleRequest.ID)),
-                "list",
-                map("get", "/PATH", "ids", "$[*].key"));
+        return new ClientTarget(
+                program.name,
+                program.port.orElse(ProgramDraft.DEFAULT_PORT),
+                false,
+                Map.of(),
+                Map.of(),
+                program.api);
     }
 
-    /// The part of the scenario that does not depend on the client.
+    @Override
     String system(boolean isReplicated) {
         var all = new LinkedHashMap<String, Object>();
         for (var program : programs) {
@@ -360,18 +280,5 @@ public final class ProjectScenario {
         var hosts = new EnumMap<ServiceKind, String>(ServiceKind.class);
         programs.forEach(it -> hosts.putAll(it.services.hosts));
         return hosts;
-    }
-
-    static String yaml(Object... entries) {
-        return YamlWriter.write((Mapping) Unbinder.any(map(entries)));
-    }
-
-    /// @param entries keys, each followed by its value
-    static Map<String, Object> map(Object... entries) {
-        var map = new LinkedHashMap<String, Object>();
-        for (int i = 0; i < entries.length; i += 2) {
-            map.put((String) entries[i], entries[i + 1]);
-        }
-        return map;
     }
 }

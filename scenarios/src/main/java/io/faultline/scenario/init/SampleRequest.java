@@ -124,7 +124,7 @@ record SampleRequest(HttpRoute route) {
         settings.put("post", route.path() + (query.isEmpty() ? "" : "?" + query));
         settings.put("headers", headers);
         settings.put(
-                "json",
+                bodyKey(),
                 json((path, type) ->
                         Optional.<Object>of(ID)
                                 .filter(_ ->
@@ -136,12 +136,24 @@ record SampleRequest(HttpRoute route) {
         return settings;
     }
 
+    /// The setting of a request that holds its body.
+    String bodyKey() {
+        return route.isForm() ? "form" : "json";
+    }
+
     /// @param chosen the values of some scalar fields, by path and type
     Object json(BiFunction<List<String>, JsonType, Optional<Object>> chosen) {
         return route.body()
                 .filter(it -> it.kind() != Kind.UNKNOWN)
-                .map(it -> value(sent(it), List.of(), chosen))
+                .map(it -> value(sent(route.isForm() ? flat(it) : it), List.of(), chosen))
                 .orElse(Map.of());
+    }
+
+    /// A form has only scalar fields.
+    private static JsonType flat(JsonType type) {
+        var fields = new LinkedHashMap<>(type.fields());
+        fields.values().removeIf(it -> !it.isScalar());
+        return JsonType.objectOf(fields);
     }
 
     /// The type without the fields that a request omits: generated values, and optional references

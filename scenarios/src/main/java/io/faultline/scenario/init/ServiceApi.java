@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The HTTP API of a user's module, as `init` discovers it. Controller annotations give the paths,
-/// and an OpenAPI document adds examples and constraints. If no route is annotated, all routes come
-/// from the document.
+/// The HTTP API of a user's service, as `init` discovers it. In a Java module, controller
+/// annotations give the paths, and an OpenAPI document adds examples and constraints. If no route
+/// is annotated, all routes come from the document.
 ///
 /// @param routes the routes, with the context path prepended
 /// @param tokenHeaders as in [OpenApiDocument#tokenHeaders]
@@ -33,7 +33,8 @@ record ServiceApi(
                     OpenApiDocument.parse(
                             new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
             if (document.isPresent()) {
-                var described = document.get().routes();
+                var described =
+                        document.get().routes().stream().map(ServiceApi::likeAnnotated).toList();
                 var base =
                         document.get().basePath().length() > 1
                                 ? document.get().basePath()
@@ -47,6 +48,16 @@ record ServiceApi(
             }
         }
         return new ServiceApi(annotated, List.of(), Optional.empty());
+    }
+
+    /// Annotations show neither forms nor final slashes.
+    private static HttpRoute likeAnnotated(HttpRoute route) {
+        return RecordCopier.in(
+                below("", route),
+                "body",
+                route.body().filter(_ -> !route.isForm()),
+                "isForm",
+                false);
     }
 
     private static HttpRoute below(String base, HttpRoute route) {

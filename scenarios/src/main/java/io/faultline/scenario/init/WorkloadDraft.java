@@ -14,17 +14,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /// A candidate workload for the client that `init` generates: a POST request that stores an id, and
-/// a GET route, SQL query or Kafka topic that may return all stored ids. The pairing is a guess
-/// from names and types, which a [DraftRun] confirms.
+/// a GET route, table or Kafka topic that may return all stored ids. The pairing is a guess from
+/// names and types, which a [DraftRun] confirms.
 ///
 /// @param description a human-readable name for the source of the list
+/// @param connection the client's settings for the server of the list; none for a route
 record WorkloadDraft(
         SampleRequest request,
         IdFormat id,
         Map<String, Object> write,
         Map<String, Object> list,
         Source source,
-        String description) {
+        String description,
+        Map<String, Object> connection) {
 
     private static final List<String> PAGE_PARAMETERS =
             List.of("page", "pageNumber", "pageNo", "pageIndex", "offset");
@@ -40,19 +42,25 @@ record WorkloadDraft(
         TOPIC
     }
 
+    /// Finds the tables or topics that may hold what a request stores.
+    @FunctionalInterface
+    interface Stores {
+
+        /// @param noun the name of the collection in the request's path
+        List<WorkloadDraft> reading(SampleRequest request, String noun);
+    }
+
     /// All drafts, the most promising first.
-    ///
-    /// @param hasSql whether the service has a database that a client can query
-    /// @param topics the Kafka topics that its configuration names
-    static List<WorkloadDraft> of(ServiceApi api, boolean hasSql, List<String> topics) {
+    static List<WorkloadDraft> of(ServiceApi api, Stores stores) {
         var drafts = new ArrayList<WorkloadDraft>();
         for (var route : api.routes()) {
             if (route.isPost() && !LoginDraft.hasPassword(route)) {
                 var request = new SampleRequest(route);
+                var path = HttpRoute.join(route.path());
                 var collection =
                         WRITE_SUFFIXES.contains(route.noun())
-                                ? route.path().substring(0, route.path().lastIndexOf('/'))
-                                : route.path();
+                                ? path.substring(0, path.lastIndexOf('/'))
+                                : path;
                 var listed =
                         api.routes().stream()
                                 .filter(list ->
@@ -65,17 +73,15 @@ record WorkloadDraft(
                                         LIST_SUFFIXES.stream()
                                                 .anyMatch(it ->
                                                         HttpRoute.join(collection, it)
-                                                                .equals(list.path())))
+                                                                .equals(
+                                                                        HttpRoute.join(
+                                                                                list.path()))))
                                 .flatMap(list -> byRoute(request, list).stream())
                                 .toList();
                 drafts.addAll(listed);
-                if (hasSql) {
-                    drafts.addAll(
-                            byTable(
-                                    request,
-                                    collection.substring(collection.lastIndexOf('/') + 1)));
-                }
-                topics.forEach(topic -> drafts.addAll(byTopic(request, topic)));
+                drafts.addAll(
+                        stores.reading(
+                                request, collection.substring(collection.lastIndexOf('/') + 1)));
             }
         }
         drafts.sort(
@@ -122,7 +128,8 @@ record WorkloadDraft(
                                             request.settings(Optional.of(carrier)),
                                             list,
                                             page.isPresent() ? Source.PAGES : Source.ROUTE,
-                                            route.toString());
+                                            route.toString(),
+                                            Map.of());
                                 }))
                 .findFirst();
     }
@@ -166,21 +173,10 @@ record WorkloadDraft(
 
     /// Guesses the table from the path, and the column from the carrier, or takes the id that the
     /// response has.
-    private static List<WorkloadDraft> byTable(SampleRequest request, String noun) {
+    static List<WorkloadDraft> byTable(
+            SampleRequest request, String noun, Map<String, Object> connection) {
         var plural = snakeCase(noun);
-        var singular =
-                plural.endsWith("ies")
-                        ? plural.substring(0, plural.length() - 3) + "y"
-                        : plural.substring(0, plural.length() - (plural.endsWith("s") ? 1 : 0));
-        var result = request.route().result();
-        var assigned =
-                result.isScalar()
-                        ? Optional.of("$")
-                        : result.fields().keySet().stream()
-                                .filter(it ->
-                                        List.of("id", singular + "_id").contains(snakeCase(it)))
-                                .findFirst()
-                                .map("$."::concat);
+        var singular = singular(plural);
         var drafts = new ArrayList<WorkloadDraft>();
         for (var table : new LinkedHashSet<>(List.of(plural, singular))) {
             request.carriers().stream()
@@ -193,32 +189,51 @@ record WorkloadDraft(
                                             carrier.format(),
                                             request.settings(Optional.of(carrier)),
                                             snakeCase(carrier.name()),
-                                            table)));
-            assigned.ifPresent(path -> {
-                var write = request.settings(Optional.empty());
-                write.put("save", Map.of("id", path));
-                drafts.add(query(request, IdFormat.TEXT, write, "id", table));
-            });
+                                            table,
+                                            connection)));
+            byAssignedId(request, singular, table, connection).ifPresent(drafts::add);
         }
         return drafts;
     }
 
-    private static WorkloadDraft query(
+    /// Reads the column `id`, if the response has the id that the service assigns.
+    static Optional<WorkloadDraft> byAssignedId(
+            SampleRequest request, String singular, String table, Map<String, Object> connection) {
+        var result = request.route().result();
+        var assigned =
+                result.isScalar()
+                        ? Optional.of("$")
+                        : result.fields().keySet().stream()
+                                .filter(it ->
+                                        List.of("id", singular + "_id").contains(snakeCase(it)))
+                                .findFirst()
+                                .map("$."::concat);
+        return assigned.map(path -> {
+            var write = request.settings(Optional.empty());
+            write.put("save", Map.of("id", path));
+            return query(request, IdFormat.TEXT, write, "id", table, connection);
+        });
+    }
+
+    static WorkloadDraft query(
             SampleRequest request,
             IdFormat id,
             Map<String, Object> write,
             String column,
-            String table) {
+            String table,
+            Map<String, Object> connection) {
         return new WorkloadDraft(
                 request,
                 id,
                 write,
                 Map.of("query", "select %s from %s".formatted(column, table)),
                 Source.TABLE,
-                "table " + table);
+                "table " + table,
+                connection);
     }
 
-    private static List<WorkloadDraft> byTopic(SampleRequest request, String topic) {
+    static List<WorkloadDraft> byTopic(
+            SampleRequest request, String topic, Map<String, Object> connection) {
         return request.carriers().stream()
                 .filter(it -> !request.route().headers().contains(it.name()))
                 .limit(1)
@@ -232,12 +247,19 @@ record WorkloadDraft(
                             request.settings(Optional.of(carrier)),
                             list,
                             Source.TOPIC,
-                            "topic " + topic);
+                            "topic " + topic,
+                            connection);
                 })
                 .toList();
     }
 
-    private static String snakeCase(String name) {
+    static String singular(String plural) {
+        return plural.endsWith("ies")
+                ? plural.substring(0, plural.length() - 3) + "y"
+                : plural.substring(0, plural.length() - (plural.endsWith("s") ? 1 : 0));
+    }
+
+    static String snakeCase(String name) {
         return name.replaceAll("(?<=[a-z0-9])(?=[A-Z])|-", "_").toLowerCase(Locale.ROOT);
     }
 

@@ -24,7 +24,7 @@ class ForeignProjectTest {
                 "go.mod",
                 "composer.json",
                 "app.rb",
-                "docker-compose.yml"
+                "Dockerfile"
             })
     void itWritesNothingAndShowsAScenarioToAdapt(String sign) throws IOException {
         Files.writeString(project.resolve(sign), "");

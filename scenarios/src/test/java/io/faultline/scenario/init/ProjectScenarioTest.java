@@ -149,7 +149,7 @@ class ProjectScenarioTest {
         return new Draft(
                 scenario.text(choice).replace("\"", ""),
                 scenario.gaps(choice),
-                scenario.warnings());
+                scenario.warnings(choice));
     }
 
     /// @param text without quotation marks

@@ -1,0 +1,156 @@
+package io.faultline.driver;
+
+import io.faultline.driver.ProbeFinding.Page;
+import io.faultline.driver.ProbeFinding.Purpose;
+import io.faultline.driver.ProbeFinding.Server;
+
+import java.net.ConnectException;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/// Sends the GET requests of [ServiceProbe] to one port.
+final class HttpProbe {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final int MOST_REDIRECTS = 5;
+    private static final int REDIRECTION = 300;
+    private static final int SERVER_ERROR = 500;
+    private static final String LOCALHOST = "localhost";
+
+    private final HttpClient client;
+    private final Optional<String> account;
+    private Server server;
+    private String failure = "";
+
+    /// @param account the value of `Authorization` with which to repeat a request after status 401
+    HttpProbe(HttpClient client, Server server, Optional<String> account) {
+        this.account = account;
+        this.client = client;
+        this.server = server;
+    }
+
+    Server server() {
+        return server;
+    }
+
+    /// Why its last request did not succeed.
+    String failure() {
+        return failure;
+    }
+
+    /// Whether the application has started. Until then, a proxy in front of it answers with 502.
+    boolean isUp(List<String> paths) throws InterruptedException {
+        for (var path : paths) {
+            var status = send(path).map(HttpResponse::statusCode);
+            if (status.isEmpty() || status.get() < SERVER_ERROR) {
+                return status.isPresent();
+            }
+        }
+        return false;
+    }
+
+    /// The first path that answers. A server that is set up for a developer's machine may answer
+    /// only under the name `localhost`, which then stays in use.
+    Optional<Page> health(List<String> paths) throws InterruptedException {
+        var plain = server;
+        for (var name : List.of("", LOCALHOST)) {
+            server = new Server(plain.host(), plain.port(), plain.usesTls(), name);
+            var fallback = page(Purpose.HEALTH, "/faultline-has-no-such-path");
+            for (var path : paths) {
+                var page = page(Purpose.HEALTH, path);
+                // A single-page application answers every path with its front page.
+                if (page.isPresent()
+                        && (path.equals("/")
+                                || !page.map(Page::body).equals(fallback.map(Page::body)))) {
+                    return Optional.of(
+                            new Page(server, Purpose.HEALTH, page.get().path(), "", false));
+                }
+            }
+        }
+        server = plain;
+        int own = status("/");
+        server = new Server(plain.host(), plain.port(), plain.usesTls(), LOCALHOST);
+        if (status("/") == own) {
+            server = plain;
+        }
+        return Optional.empty();
+    }
+
+    private int status(String path) throws InterruptedException {
+        return send(path).map(HttpResponse::statusCode).orElse(0);
+    }
+
+    /// The successful response to a request, after its redirects within this server.
+    Optional<Page> page(Purpose purpose, String first) throws InterruptedException {
+        var path = first;
+        for (int i = 0; i <= MOST_REDIRECTS; i++) {
+            var response = send(path);
+            boolean isProtected =
+                    purpose != Purpose.HEALTH
+                            && account.isPresent()
+                            && response.filter(it ->
+                                            it.statusCode() == HttpURLConnection.HTTP_UNAUTHORIZED)
+                                    .isPresent();
+            if (isProtected) {
+                response = send(path, account);
+            }
+            if (response.isPresent() && response.get().statusCode() < REDIRECTION) {
+                return Optional.of(
+                        new Page(server, purpose, path, response.get().body(), isProtected));
+            }
+            var target =
+                    response.flatMap(Redirect::in)
+                            .map(Redirect::to)
+                            .filter(it ->
+                                    List.of(server.host(), LOCALHOST).contains("" + it.getHost()));
+            if (target.isEmpty()) {
+                break;
+            }
+            path = target.get().getRawPath().isEmpty() ? "/" : target.get().getRawPath();
+        }
+        return Optional.empty();
+    }
+
+    private Optional<HttpResponse<String>> send(String path) throws InterruptedException {
+        return send(path, Optional.empty());
+    }
+
+    private Optional<HttpResponse<String>> send(String path, Optional<String> authorization)
+            throws InterruptedException {
+        var address = server.host() + ":" + server.port() + path;
+        var request =
+                HttpRequest.newBuilder(
+                        URI.create((server.usesTls() ? "https://" : "http://") + address));
+        if (!server.hostHeader().isEmpty()) {
+            request.header("Host", server.hostHeader());
+        }
+        authorization.ifPresent(it -> request.header("Authorization", it));
+        var pending = client.sendAsync(request.build(), BodyHandlers.ofString());
+        try {
+            var response = pending.get(TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
+            failure = "GET %s got status %s".formatted(address, response.statusCode());
+            return Optional.of(response);
+        } catch (TimeoutException _) {
+            pending.cancel(true);
+            failure = "GET %s timed out".formatted(address);
+        } catch (ExecutionException e) {
+            failure =
+                    "GET "
+                            + address
+                            + (e.getCause() instanceof ConnectException
+                                    ? " could not connect"
+                                    : " failed: " + e.getCause());
+        }
+        return Optional.empty();
+    }
+}

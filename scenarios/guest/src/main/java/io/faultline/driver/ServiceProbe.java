@@ -1,0 +1,225 @@
+package io.faultline.driver;
+
+import com.sun.net.httpserver.HttpServer;
+
+import io.faultline.driver.ProbeFinding.Failure;
+import io.faultline.driver.ProbeFinding.Purpose;
+import io.faultline.driver.ProbeFinding.Server;
+
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
+import java.net.http.HttpClient;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import javax.net.ssl.SSLParameters;
+
+/// The main class of the program with which `init` examines a system in a simulation. It waits for
+/// the service, and prints a [ProbeFinding] for its OpenAPI document, for a path that answers, and
+/// for each column in its databases.
+///
+/// When it has finished, it answers requests on [#PORT]. A declared client waits for that, and so
+/// ends the warm-up.
+public final class ServiceProbe {
+
+    public static final int PORT = 8080;
+
+    /// Where FastAPI, NestJS, Fastify, Django REST framework, Flask, swag, Huma, Spring and others
+    /// serve their documents.
+    private static final List<String> DOCUMENTS =
+            List.of(
+                    "/openapi.json",
+                    "/api/openapi.json",
+                    "/api/v1/openapi.json",
+                    "/openapi.yaml",
+                    "/openapi",
+                    "/swagger.json",
+                    "/api/swagger.json",
+                    "/swagger/doc.json",
+                    "/swagger/v1/swagger.json",
+                    "/api-json",
+                    "/docs-json",
+                    "/api/docs-json",
+                    "/docs/json",
+                    "/documentation/json",
+                    "/api-docs.json",
+                    "/api-docs",
+                    "/api/schema/",
+                    "/schema/",
+                    "/apispec_1.json",
+                    "/v3/api-docs",
+                    "/q/openapi",
+                    "/api-docs/swagger-ui-init.js",
+                    "/docs/swagger-ui-init.js",
+                    "/v1/docs/swagger-ui-init.js");
+
+    private static final List<String> HEALTH =
+            List.of(
+                    "/health",
+                    "/healthz",
+                    "/healthcheck",
+                    "/readyz",
+                    "/api/health",
+                    "/status",
+                    "/up",
+                    "/ping",
+                    "/",
+                    "/api",
+                    "/docs",
+                    "/admin/");
+    private static final List<String> PREFIXES = List.of("/api/", "/", "/api/v1/", "/v1/");
+    private static final List<Integer> TLS_PORTS = List.of(443, 8443);
+    private static final int MOST_TABLES = 25;
+    private static final Duration POLL = Duration.ofMillis(500);
+
+    /// A service may create its tables while it already listens.
+    private static final Duration SETTLE = Duration.ofSeconds(2);
+
+    /// How much later than the first host the others may start.
+    private static final Duration OTHER_HOSTS = Duration.ofSeconds(40);
+
+    private final DriverArguments settings;
+    private final List<HttpProbe> servers = new ArrayList<>();
+
+    private ServiceProbe(DriverArguments settings) throws GeneralSecurityException {
+        this.settings = settings;
+        var client =
+                HttpClient.newBuilder()
+                        .version(HttpClient.Version.HTTP_1_1)
+                        .sslContext(AnyCertificate.context())
+                        .sslParameters(new SSLParameters())
+                        .build();
+        for (var address : settings.words("addresses")) {
+            var parts = address.split(":");
+            int port = Integer.parseInt(parts[1]);
+            servers.add(
+                    new HttpProbe(
+                            client,
+                            new Server(parts[0], port, TLS_PORTS.contains(port), ""),
+                            settings.optional("account")));
+        }
+    }
+
+    /// @param arguments as for [DriverArguments]: `addresses`, the best first; `health`, further
+    ///   paths to try; `wait`; any `account`; and the settings of each of the `databases` below its
+    ///   name
+    public static void main(String... arguments)
+            throws InterruptedException, GeneralSecurityException, IOException {
+        new ServiceProbe(DriverArguments.of(arguments)).examine();
+        var finished = HttpServer.create(new InetSocketAddress(PORT), 0);
+        finished.createContext(
+                "/",
+                exchange -> {
+                    exchange.sendResponseHeaders(HttpURLConnection.HTTP_NO_CONTENT, -1);
+                    exchange.close();
+                });
+        finished.start();
+    }
+
+    private void examine() throws InterruptedException {
+        var paths =
+                Stream.concat(settings.words("health").stream(), HEALTH.stream())
+                        .distinct()
+                        .toList();
+        awaitHosts(paths);
+        Thread.sleep(SETTLE);
+        var tables = new LinkedHashSet<String>();
+        for (var database : settings.words("databases")) {
+            try {
+                for (var column : SchemaProbe.columns(settings.below("database." + database))) {
+                    print(column);
+                    tables.add(column.table().name());
+                }
+            } catch (RequestException e) {
+                print(new Failure(database, e.getMessage()));
+            }
+        }
+        for (var server : servers) {
+            if (server.isUp(paths)) {
+                server.health(paths)
+                        .ifPresentOrElse(
+                                ServiceProbe::print,
+                                () -> print(new Failure(server.server().host(), server.failure())));
+                if (!printDocuments(server)) {
+                    printCollections(server, tables);
+                }
+            } else {
+                print(new Failure(server.server().host(), server.failure()));
+            }
+        }
+    }
+
+    /// Waits until each host answers on one of its ports. Those after the first are alternatives,
+    /// which may never answer.
+    private void awaitHosts(List<String> paths) throws InterruptedException {
+        var waiting =
+                servers.stream()
+                        .map(it -> it.server().host())
+                        .collect(Collectors.toCollection(LinkedHashSet::new));
+        long end = System.nanoTime() + settings.duration("wait").toNanos();
+        for (; System.nanoTime() < end; Thread.sleep(POLL)) {
+            for (var server : servers) {
+                var host = server.server().host();
+                if (waiting.contains(host) && server.isUp(paths)) {
+                    waiting.remove(host);
+                    if (waiting.isEmpty()) {
+                        return;
+                    }
+                    if (host.equals(servers.getFirst().server().host())) {
+                        end = Math.min(end, System.nanoTime() + OTHER_HOSTS.toNanos());
+                    }
+                }
+            }
+        }
+    }
+
+    /// @return whether there is one
+    private static boolean printDocuments(HttpProbe server) throws InterruptedException {
+        boolean isFound = false;
+        for (var path : DOCUMENTS) {
+            var page =
+                    server.page(Purpose.DOCUMENT, path)
+                            .filter(it ->
+                                    !it.body().stripLeading().startsWith("<")
+                                            && it.body().contains("paths"));
+            page.ifPresent(ServiceProbe::print);
+            isFound |= page.isPresent();
+        }
+        return isFound;
+    }
+
+    /// Looks for routes that are named like a table and return JSON.
+    private static void printCollections(HttpProbe server, Set<String> tables)
+            throws InterruptedException {
+        var nouns =
+                tables.stream()
+                        .limit(MOST_TABLES)
+                        .map(it -> it.toLowerCase(Locale.ROOT))
+                        // Django begins the name of a table with that of its application.
+                        .flatMap(it -> Stream.of(it, it.substring(it.indexOf('_') + 1)))
+                        .map(it -> it.endsWith("s") ? it : it + "s")
+                        .filter(it -> it.matches("\\w+"))
+                        .distinct()
+                        .toList();
+        for (var noun : nouns) {
+            for (var prefix : PREFIXES) {
+                server.page(Purpose.COLLECTION, prefix + noun)
+                        .filter(it ->
+                                Stream.of("[", "{").anyMatch(it.body().stripLeading()::startsWith))
+                        .ifPresent(ServiceProbe::print);
+            }
+        }
+    }
+
+    private static void print(ProbeFinding finding) {
+        System.out.println(finding.line());
+    }
+}

@@ -1,0 +1,282 @@
+package io.faultline.scenario.init;
+
+import io.faultline.driver.ProbeFinding;
+import io.faultline.model.runtime.net.UnreachedAddress;
+import io.faultline.scenario.compose.EnvFile;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/// A project in Node.js, Python or Go as a `command`, with the backing services that its
+/// dependencies show.
+///
+/// The project's configuration is code, which `init` does not read. It sets the usual variables
+/// that the sources mention, and then leads the addresses that the running program tries to the
+/// services.
+public final class CommandStack implements Stack {
+
+    private static final List<String> EXAMPLES =
+            List.of(".env.example", ".env.sample", ".env.template", "example.env");
+    private static final List<Integer> USUAL_PORTS =
+            List.of(CommandProject.PORT, 3000, 8000, 5000, 4000);
+    private static final List<String> WORKERS = List.of("celery", "rq", "dramatiq", "huey");
+
+    private final Path directory;
+    private final Path folder;
+    private final CommandProject project;
+    private final String name;
+    private final List<ServiceClients> services;
+    private final Map<String, String> configured = new LinkedHashMap<>();
+    private final Map<String, String> environment = new LinkedHashMap<>();
+    private final List<String> notes;
+    private final Set<Integer> ports = new LinkedHashSet<>(USUAL_PORTS);
+    private final Map<String, String> forward = new TreeMap<>();
+    private final Map<String, ServiceClients> aliases = new TreeMap<>();
+
+    private CommandStack(Path directory, Path folder, CommandProject project) throws IOException {
+        this.directory = directory;
+        this.folder = folder;
+        this.project = project;
+        var own = ScenarioDraft.hostname("" + directory.getFileName());
+        name =
+                own.isEmpty()
+                                || ScenarioDraft.RESERVED.contains(own)
+                                || ScenarioDraft.HOSTS.containsValue(own)
+                        ? "app"
+                        : own;
+        notes = new ArrayList<>(project.notes());
+        readVariables();
+        services =
+                ServiceClients.ALL.stream()
+                        .filter(it ->
+                                it.isIn(project.packages())
+                                        || configured.values().stream().anyMatch(it::isAt))
+                        .toList();
+        setUsualVariables();
+    }
+
+    /// The project in a directory; empty if there is none that `init` can start.
+    ///
+    /// @param directory a real path
+    /// @param folder the real path of the directory of the scenario file
+    /// @throws IllegalArgumentException if the project is invalid, or does not build
+    public static Optional<Stack> in(Path directory, Path folder, Consumer<String> progress)
+            throws IOException {
+        var project = CommandProject.in(directory, progress);
+        return project.isPresent()
+                ? Optional.of(new CommandStack(directory, folder, project.get()))
+                : Optional.empty();
+    }
+
+    /// A program reads its own `.env`, whose values so stay out of the scenario. It cannot see one
+    /// in the repository above it, and does not read an example.
+    private void readVariables() throws IOException {
+        var own = directory.resolve(".env");
+        var above =
+                Stream.of(directory.resolveSibling(".env"))
+                        .filter(it -> Files.exists(it.resolveSibling(".git")));
+        var file =
+                Stream.of(Stream.of(own), EXAMPLES.stream().map(directory::resolve), above)
+                        .flatMap(it -> it)
+                        .filter(Files::isRegularFile)
+                        .findFirst();
+        if (file.isPresent()) {
+            configured.putAll(EnvFile.variables(CommandProject.text(file.get())));
+            configured.values().removeIf(String::isEmpty);
+            if (!file.get().equals(own)) {
+                environment.putAll(configured);
+                notes.add(
+                        "environment has the values of %s; remove any secrets before you commit the scenario"
+                                .formatted(folder.relativize(file.get())));
+            }
+        }
+    }
+
+    private void setUsualVariables() throws IOException {
+        var usual =
+                new TreeMap<>(
+                        Map.of(
+                                "PORT",
+                                "" + CommandProject.PORT,
+                                "HOST",
+                                CommandProject.ALL_INTERFACES));
+        services.forEach(service ->
+                service.variables()
+                        .forEach((variable, value) ->
+                                usual.putIfAbsent(variable, value.formatted(service.host()))));
+        var mentioned = new HashSet<String>();
+        for (var file :
+                CommandProject.sources(directory, ".js", ".mjs", ".cjs", ".ts", ".py", ".go")) {
+            var text = CommandProject.text(file);
+            // In Node.js, process.env.PORT; elsewhere, the name is quoted or is a field of a
+            // settings class.
+            usual.keySet().stream()
+                    .filter(it ->
+                            Stream.of(
+                                            "env." + it,
+                                            '"' + it + '"',
+                                            "'" + it + "'",
+                                            " " + it + ": str")
+                                    .anyMatch(text::contains))
+                    .forEach(mentioned::add);
+        }
+        usual.keySet().removeIf(it -> !mentioned.contains(it) || configured.containsKey(it));
+        environment.putAll(usual);
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public Path folder() {
+        return folder;
+    }
+
+    @Override
+    public Map<String, Object> settings(boolean isReplicated) {
+        var program = ScenarioDraft.map("command", escaped(project.command()));
+        if (!directory.equals(folder)) {
+            program.put("directory", ProgramDraft.escaped("" + folder.relativize(directory)));
+        }
+        if (isReplicated) {
+            program.put("replicas", 2);
+        }
+        program.put("restartAfter", "1s");
+        program.put(
+                "before",
+                project.before().stream().map(it -> Map.of("command", escaped(it))).toList());
+        var variables = new LinkedHashMap<>(environment);
+        variables.replaceAll((_, value) -> ProgramDraft.escaped(value));
+        program.put("environment", variables);
+        program.put("forward", forward);
+        program.values().removeIf(it -> Map.of().equals(it) || List.of().equals(it));
+        var programs = ScenarioDraft.map(name, program);
+        for (var service : services) {
+            var settings = ScenarioDraft.map("service", service.kind());
+            var names =
+                    aliases.keySet().stream()
+                            .filter(it -> aliases.get(it).equals(service))
+                            .toList();
+            if (!names.isEmpty()) {
+                settings.put("aliases", names);
+            }
+            programs.put(service.host(), settings);
+        }
+        return ScenarioDraft.map("programs", programs);
+    }
+
+    private static List<String> escaped(List<String> words) {
+        return words.stream().map(ProgramDraft::escaped).toList();
+    }
+
+    @Override
+    public List<Address> addresses() {
+        return ports.stream().map(it -> new Address(name, it)).toList();
+    }
+
+    @Override
+    public List<Database> databases() {
+        return services.stream()
+                .filter(it -> Database.canBeRead(it.kind()))
+                .map(it -> new Database(it.host(), it.kind(), Optional.empty(), Optional.empty()))
+                .toList();
+    }
+
+    @Override
+    public Duration longestStart() {
+        return Duration.ofSeconds(20);
+    }
+
+    /// Replicas share data only through a backing service.
+    @Override
+    public boolean canBeReplicated() {
+        return !services.isEmpty();
+    }
+
+    @Override
+    public boolean adapt(Survey survey) {
+        int before = forward.size() + aliases.size();
+        for (var unreached : survey.unreachedBy(name)) {
+            unreached
+                    .localPort()
+                    .ifPresent(port ->
+                            services.stream()
+                                    .filter(it -> it.kind().port() == port)
+                                    .findFirst()
+                                    .ifPresent(it -> forward.put("" + port, it.host())));
+            if (unreached.reason() == UnreachedAddress.Reason.NO_SUCH_HOST) {
+                serviceAt(unreached.address())
+                        .ifPresent(it -> aliases.put(unreached.address(), it));
+            }
+        }
+        boolean hasOtherPort =
+                survey.all(ProbeFinding.Page.class).isEmpty() && ports.addAll(survey.ports(name));
+        return hasOtherPort || forward.size() + aliases.size() > before;
+    }
+
+    /// The service whose URL names a host, or else the one that a local name suggests.
+    private Optional<ServiceClients> serviceAt(String host) {
+        return services.stream()
+                .filter(service ->
+                        configured.values().stream()
+                                .anyMatch(it ->
+                                        service.isAt(it)
+                                                && List.of(it.split("[/:@,?]")).contains(host)))
+                .findFirst()
+                .or(() ->
+                        services.stream()
+                                .filter(it ->
+                                        it.words().stream().anyMatch(host::contains)
+                                                && host.matches("[a-z][a-z0-9_-]*"))
+                                .min(
+                                        Comparator.comparing(
+                                                it -> !host.contains(it.words().getFirst()))));
+    }
+
+    @Override
+    public List<String> findings() {
+        var lines = new ArrayList<String>();
+        lines.add(
+                "%s: %s, started with %s"
+                        .formatted(
+                                name,
+                                folder.relativize(project.sign()),
+                                String.join(" ", project.command())));
+        project.before()
+                .forEach(it -> lines.add("%s: migration %s".formatted(name, String.join(" ", it))));
+        services.forEach(
+                it -> lines.add(it.host() + ": " + io.faultline.model.Kind.name(it.kind())));
+        return lines;
+    }
+
+    @Override
+    public List<String> warnings() {
+        return notes;
+    }
+
+    @Override
+    public List<String> gaps() {
+        return WORKERS.stream()
+                .filter(project.packages()::contains)
+                .map(
+                        "the project uses %s; add its worker under programs, or no job will run"
+                                ::formatted)
+                .toList();
+    }
+}

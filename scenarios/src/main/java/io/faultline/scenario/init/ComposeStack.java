@@ -1,0 +1,343 @@
+package io.faultline.scenario.init;
+
+import io.faultline.driver.ProbeFinding;
+import io.faultline.scenario.ScenarioException;
+import io.faultline.scenario.compose.ComposePrograms;
+import io.faultline.scenario.compose.ComposeProject;
+import io.faultline.scenario.compose.ComposeReader;
+import io.faultline.scenario.compose.ComposeSelection;
+import io.faultline.scenario.compose.ComposeService;
+import io.faultline.scenario.format.Place;
+import io.faultline.scenario.format.Problems;
+import io.faultline.scenario.program.ImageSettings;
+import io.faultline.scenario.service.ContainerServer;
+import io.faultline.scenario.service.ContainerServer.Account;
+
+import java.io.File;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The services of a Compose file: which of them takes the traffic, and which have databases.
+public final class ComposeStack implements Stack {
+
+    private static final List<String> PROXIES =
+            List.of("nginx", "traefik", "caddy", "haproxy", "envoy", "httpd", "proxy");
+
+    /// The images of tools with which developers look at other services.
+    private static final List<String> TOOLS =
+            List.of(
+                    "adminer",
+                    "pgadmin",
+                    "pgweb",
+                    "phpmyadmin",
+                    "mongo-express",
+                    "redis-commander",
+                    "redisinsight",
+                    "kafka-ui",
+                    "portainer");
+
+    /// Those of databases, brokers, caches, mail sinks, debuggers and their dashboards.
+    private static final Set<Integer> OTHER_PORTS =
+            Set.of(
+                    22, 25, 1025, 1080, 1433, 2181, 2379, 3306, 4222, 5432, 5555, 5672, 5678, 6379,
+                    7700, 8025, 8222, 9092, 9200, 9229, 11_211, 15_672, 16_686, 27_017);
+
+    /// The setting that names the files: one path, or a list.
+    private final Object files;
+
+    private final Path folder;
+    private final ComposeProject project;
+    private final List<ComposeService> services = new ArrayList<>();
+    private final List<String> excluded = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
+    private final List<String> gaps = new ArrayList<>();
+    private final Set<Address> addresses = new LinkedHashSet<>();
+
+    private ComposeStack(ComposeSelection selection, Path folder, ComposeProject project) {
+        var paths =
+                selection.files().stream()
+                        .map(it -> ProgramDraft.escaped("" + folder.relativize(it)))
+                        .toList();
+        this.files = selection.findsOverride() ? paths.getFirst() : paths;
+        this.folder = folder;
+        this.project = project;
+        project.services().forEach(this::select);
+        applications()
+                .sorted(
+                        Comparator.comparing((ComposeService it) -> !isPublished(it))
+                                .thenComparing(it -> !isProxy(it)))
+                .forEach(service ->
+                        Stream.concat(
+                                        ports(service)
+                                                .sorted(
+                                                        Comparator.comparing(
+                                                                it -> it.published().isEmpty()))
+                                                .map(ComposeService.Port::target),
+                                        healthUrls(service).map(URI::getPort).filter(it -> it > 0))
+                                .forEach(port -> addresses.add(new Address(host(service), port))));
+    }
+
+    /// The files that `COMPOSE_FILE` lists, as for `docker compose`.
+    public static List<Path> namedFiles(Path directory, Map<String, String> environment) {
+        return Stream.of(
+                        environment
+                                .getOrDefault("COMPOSE_FILE", "")
+                                .split(
+                                        Pattern.quote(
+                                                environment.getOrDefault(
+                                                        "COMPOSE_PATH_SEPARATOR",
+                                                        File.pathSeparator))))
+                .filter(it -> !it.isEmpty())
+                .map(it -> directory.resolve(it).normalize())
+                .toList();
+    }
+
+    /// The stack that `docker compose` would start in a directory; empty if there is none.
+    ///
+    /// @param directory a real path
+    /// @param folder the real path of the directory of the scenario file
+    /// @param environment the variables of the process
+    /// @throws ScenarioException if a file is invalid
+    public static Optional<ComposeStack> in(
+            Path directory, Path folder, Map<String, String> environment) {
+        var named = namedFiles(directory, environment);
+        var selection =
+                named.isEmpty()
+                        ? ComposeSelection.defaultFile(directory).map(ComposeSelection::of)
+                        : Optional.of(
+                                new ComposeSelection(
+                                        named,
+                                        false,
+                                        List.of(),
+                                        List.of(),
+                                        Place.whole("COMPOSE_FILE")));
+        return selection.map(files -> {
+            var problems = new Problems();
+            var project = ComposeReader.read(files, environment, problems);
+            if (!problems.isEmpty()) {
+                throw ScenarioException.invalid(problems);
+            }
+            return new ComposeStack(files, folder, project);
+        });
+    }
+
+    /// The Compose files in and below a directory, for the user to choose from.
+    public static List<Path> otherFiles(Path directory) {
+        return DescriptorFiles.in(directory, 3).stream()
+                .map(directory::relativize)
+                .filter(it -> DescriptorFiles.isYaml(it) && it.toString().contains("compose"))
+                .toList();
+    }
+
+    /// Leaves out a tool, and a key that would prevent any run.
+    private void select(ComposeService service) {
+        boolean isNeeded =
+                service.build().isPresent()
+                        || project.services().stream()
+                                .flatMap(it -> it.dependsOn().stream())
+                                .anyMatch(it -> it.service().equals(service.name()));
+        if (!isNeeded && TOOLS.stream().anyMatch(service.image()::contains)) {
+            excluded.add(service.name());
+            notes.add(
+                    "%s is left out, because it is a tool for developers"
+                            .formatted(service.name()));
+            return;
+        }
+        services.add(service);
+        for (var key : service.unsupported()) {
+            if (key.isRefused()) {
+                excluded.add(service.name() + "." + key.key());
+                gaps.add(
+                        "check that %s works without %s, which is left out: %s"
+                                .formatted(service.name(), key.key(), key.reason()));
+            }
+        }
+    }
+
+    private Stream<ComposeService> applications() {
+        return services.stream().filter(it -> server(it).named().isEmpty());
+    }
+
+    /// Whether it has more than the servers for a program that runs outside it.
+    public boolean hasApplication() {
+        return !addresses.isEmpty() || applications().anyMatch(it -> it.build().isPresent());
+    }
+
+    private static Stream<ComposeService.Port> ports(ComposeService service) {
+        return service.ports().stream()
+                .filter(it -> it.protocol().equals("tcp") && !OTHER_PORTS.contains(it.target()));
+    }
+
+    private static boolean isPublished(ComposeService service) {
+        return ports(service).anyMatch(it -> it.published().isPresent());
+    }
+
+    private static boolean isProxy(ComposeService service) {
+        var image = service.image().substring(service.image().lastIndexOf('/') + 1);
+        return PROXIES.stream().anyMatch(it -> image.contains(it) || service.name().contains(it));
+    }
+
+    private static Stream<URI> healthUrls(ComposeService service) {
+        return service.healthcheck().stream()
+                .flatMap(it -> it.test().stream())
+                .flatMap(it -> Stream.of(it.split("[\\s'\"]")))
+                .flatMap(it -> ProgramDraft.httpUrl(it).stream())
+                .filter(it -> !OTHER_PORTS.contains(it.getPort()));
+    }
+
+    private static String host(ComposeService service) {
+        return ComposePrograms.programName(service.name());
+    }
+
+    /// The probe connects to hosts, of which a program with replicas has several.
+    @Override
+    public String firstHost(String program) {
+        return services.stream().anyMatch(it -> host(it).equals(program) && it.replicas() > 1)
+                ? program + "1"
+                : program;
+    }
+
+    private static ContainerServer server(ComposeService service) {
+        return new ContainerServer(
+                new ImageSettings(service.image(), Optional.empty(), Optional.empty()).server(),
+                service.environment(),
+                service.command().orElse(List.of()));
+    }
+
+    @Override
+    public String name() {
+        return Optional.of(ScenarioDraft.hostname(project.name()))
+                .filter(it -> !it.isEmpty())
+                .orElse("app");
+    }
+
+    @Override
+    public Path folder() {
+        return folder;
+    }
+
+    @Override
+    public Map<String, Object> settings(boolean isReplicated) {
+
+        return ScenarioDraft.map(
+                ComposePrograms.KEY,
+                excluded.isEmpty()
+                        ? files
+                        : ScenarioDraft.map("files", files, "exclude", excluded));
+    }
+
+    @Override
+    public List<Address> addresses() {
+        return List.copyOf(addresses);
+    }
+
+    @Override
+    public List<String> healthPaths() {
+        return applications()
+                .flatMap(ComposeStack::healthUrls)
+                .map(URI::getRawPath)
+                .filter(it -> !it.isEmpty())
+                .distinct()
+                .toList();
+    }
+
+    /// Many images create their first account from variables such as `ADMIN_USERNAME`.
+    @Override
+    public Optional<String> account() {
+        return applications()
+                .map(ComposeService::environment)
+                .flatMap(variables ->
+                        variables.keySet().stream()
+                                .filter(it -> it.endsWith("ADMIN_PASSWORD"))
+                                .sorted()
+                                .flatMap(password ->
+                                        Stream.of("USERNAME", "USER", "EMAIL")
+                                                .map(it ->
+                                                        variables.get(
+                                                                password.replace("PASSWORD", it)))
+                                                .filter(Objects::nonNull)
+                                                .map(user ->
+                                                        ProgramDraft.basic(
+                                                                user
+                                                                        + ":"
+                                                                        + variables.get(
+                                                                                password)))))
+                .findFirst();
+    }
+
+    @Override
+    public List<Database> databases() {
+        var databases = new ArrayList<Database>();
+        for (var service : services) {
+            var server = server(service);
+            server.named()
+                    .filter(Database::canBeRead)
+                    .filter(_ -> service.replicas() == 1)
+                    .ifPresent(kind -> {
+                        var account = server.accounts(kind).stream().findFirst();
+                        databases.add(
+                                new Database(
+                                        host(service),
+                                        kind,
+                                        account.map(Account::user),
+                                        account.flatMap(Account::password)));
+                    });
+        }
+        return databases;
+    }
+
+    /// A service may wait for several health checks, at intervals of 30 seconds by default.
+    @Override
+    public Duration longestStart() {
+        return Duration.ofSeconds(addresses.isEmpty() ? 45 : 120);
+    }
+
+    /// If no declared port has answered, the ports on which the services have listened are tried.
+    @Override
+    public boolean adapt(Survey survey) {
+        return survey.all(ProbeFinding.Page.class).isEmpty()
+                && addresses.addAll(
+                        applications()
+                                .map(ComposeStack::host)
+                                .flatMap(host ->
+                                        survey.ports(firstHost(host)).stream()
+                                                .filter(it -> !OTHER_PORTS.contains(it))
+                                                .map(port -> new Address(host, port)))
+                                .toList());
+    }
+
+    @Override
+    public List<String> findings() {
+        return List.of(
+                "%s: services %s"
+                        .formatted(
+                                project.files().stream()
+                                        .map(it -> "" + folder.relativize(it))
+                                        .collect(Collectors.joining(" and ")),
+                                services.stream()
+                                        .map(ComposeService::name)
+                                        .collect(Collectors.joining(", "))));
+    }
+
+    @Override
+    public List<String> warnings() {
+        return notes;
+    }
+
+    @Override
+    public List<String> gaps() {
+        return gaps;
+    }
+}

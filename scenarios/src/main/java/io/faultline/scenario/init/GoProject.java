@@ -1,0 +1,86 @@
+package io.faultline.scenario.init;
+
+import io.faultline.toolchain.BuildEnvironment;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/// Builds the server of a Go module with the user's `go`, which also lists its imports.
+final class GoProject {
+
+    private static final String EXECUTABLE = ScenarioDraft.FILES + "/server";
+
+    /// For each command, a line with its import path and all that it imports.
+    private static final String COMMANDS =
+            "{{if eq .Name \"main\"}}command {{.ImportPath}} {{join .Deps \" \"}}{{end}}";
+
+    private GoProject() {}
+
+    /// Empty if there is no module, or it has no command.
+    ///
+    /// @throws IllegalArgumentException if it does not build
+    static Optional<CommandProject> in(Path directory, Consumer<String> progress)
+            throws IOException {
+        var file = directory.resolve("go.mod");
+        if (CommandProject.text(file).isBlank()) {
+            return Optional.empty();
+        }
+        progress.accept("building " + directory + " with go");
+        // Of several commands, the server is taken to be the one with the most imports.
+        var server =
+                go(directory, "list", "-f", COMMANDS, "./...")
+                        .lines()
+                        .map(it -> List.of(it.split(" ")))
+                        .filter(it -> it.getFirst().equals("command"))
+                        .max(
+                                Comparator.comparing((List<String> it) -> it.contains("net/http"))
+                                        .thenComparing(List::size));
+        if (server.isEmpty()) {
+            return Optional.empty();
+        }
+        var main = server.get().get(1);
+        go(directory, "build", "-o", EXECUTABLE, main);
+        return Optional.of(
+                new CommandProject(
+                        file,
+                        List.of(EXECUTABLE),
+                        List.of(),
+                        Set.copyOf(server.get()),
+                        List.of(
+                                "runs do not build the program; after a change, run: go build -o %s %s"
+                                        .formatted(EXECUTABLE, main))));
+    }
+
+    private static String go(Path directory, String... arguments) throws IOException {
+        var command = Stream.concat(Stream.of("go"), Stream.of(arguments)).toList();
+        Process process;
+        try {
+            process = BuildEnvironment.current().process(command, directory).start();
+        } catch (IOException e) {
+            throw new IllegalArgumentException(
+                    "go cannot be started; install Go, and put it on the PATH", e);
+        }
+        process.getOutputStream().close();
+        var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (process.onExit().join().exitValue() != 0) {
+            throw new IllegalArgumentException(
+                    "go %s failed: %s"
+                            .formatted(
+                                    arguments[0],
+                                    output.lines()
+                                            .filter(it ->
+                                                    Stream.of("#", "command ", "go: downloading")
+                                                            .noneMatch(it::startsWith))
+                                            .findFirst()
+                                            .orElse("")));
+        }
+        return output;
+    }
+}

@@ -1,0 +1,167 @@
+package io.faultline.scenario.init;
+
+import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.dataformat.toml.TomlMapper;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Reads the dependencies of a Python project, and finds its Django, FastAPI or Flask application.
+final class PythonProject {
+
+    private static final List<String> MANIFESTS =
+            List.of("pyproject.toml", "requirements.txt", "Pipfile");
+    private static final List<String> MAIN_FILES = List.of("server.py", "app.py", "main.py");
+
+    /// An assignment at the top level of a module, such as `app = FastAPI(`, or Flask's factory.
+    private static final Pattern APPLICATION =
+            Pattern.compile(
+                    "(?m)^(?:(\\w+)(?: *:[^=\\n]+)? *="
+                        + " *(?:\\w+\\.)?(FastAPI|Starlette|Litestar|Flask)\\(|def create_app\\()");
+
+    /// A requirement begins with the name of its package (PEP 508).
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][\\w.-]*");
+
+    private final Path directory;
+    private final Set<String> packages = new TreeSet<>();
+    private final String python;
+
+    private PythonProject(Path directory) {
+        this.directory = directory;
+        python =
+                Stream.of(".venv", "venv", "env")
+                        .map(it -> it + "/bin/python")
+                        .filter(it -> Files.exists(directory.resolve(it)))
+                        .findFirst()
+                        .orElse("python3");
+    }
+
+    /// Empty if there is no such project, or nothing to start.
+    ///
+    /// @throws IllegalArgumentException if a TOML file is invalid
+    static Optional<CommandProject> in(Path directory) throws IOException {
+        var sign =
+                MANIFESTS.stream().map(directory::resolve).filter(Files::isRegularFile).findFirst();
+        if (sign.isEmpty()) {
+            return Optional.empty();
+        }
+        var project = new PythonProject(directory);
+        project.readDependencies();
+        return project.command()
+                .map(it ->
+                        new CommandProject(
+                                sign.get(), it, project.migrations(), project.packages, List.of()));
+    }
+
+    private void readDependencies() throws IOException {
+        var pyproject = toml("pyproject.toml");
+        pyproject.at("/project/dependencies").forEach(it -> add(it.asText()));
+        pyproject.at("/tool/poetry/dependencies").fieldNames().forEachRemaining(this::add);
+        toml("Pipfile").path("packages").fieldNames().forEachRemaining(this::add);
+        readRequirements(directory.resolve("requirements.txt"), new HashSet<>());
+    }
+
+    private void readRequirements(Path file, Set<Path> seen) throws IOException {
+        if (seen.add(file.normalize())) {
+            for (var line : CommandProject.text(file).lines().map(String::strip).toList()) {
+                if (line.startsWith("-r ")) {
+                    readRequirements(file.resolveSibling(line.substring(2).strip()), seen);
+                } else {
+                    add(line);
+                }
+            }
+        }
+    }
+
+    private void add(String requirement) {
+        var name = NAME.matcher(requirement);
+        if (name.lookingAt()) {
+            packages.add(name.group().toLowerCase(Locale.ROOT).replace('_', '-'));
+        }
+    }
+
+    private JsonNode toml(String name) throws IOException {
+        var file = directory.resolve(name);
+        try {
+            return new TomlMapper().readTree(CommandProject.text(file));
+        } catch (JacksonException e) {
+            throw NodeProject.invalid(file, e);
+        }
+    }
+
+    private Optional<List<String>> command() throws IOException {
+        var port = Integer.toString(CommandProject.PORT);
+        if (has("manage.py") && packages.contains("django")) {
+            return Optional.of(
+                    List.of(
+                            python,
+                            "manage.py",
+                            "runserver",
+                            "--noreload",
+                            CommandProject.ALL_INTERFACES + ":" + port));
+        }
+        for (var file : CommandProject.sources(directory, ".py")) {
+            var found = APPLICATION.matcher(CommandProject.text(file));
+            if (!directory.relativize(file).toString().startsWith("test")
+                    && found.find()
+                    && (found.group(1) != null || packages.contains("flask"))) {
+                var application =
+                        module(file) + (found.group(1) == null ? "" : ":" + found.group(1));
+                return Optional.of(
+                        found.group(1) == null || found.group(2).equals("Flask")
+                                ? List.of(
+                                        python,
+                                        "-m",
+                                        "flask",
+                                        "--app",
+                                        application,
+                                        "run",
+                                        "--host",
+                                        CommandProject.ALL_INTERFACES,
+                                        "--port",
+                                        port)
+                                : List.of(
+                                        python,
+                                        "-m",
+                                        "uvicorn",
+                                        application,
+                                        "--host",
+                                        CommandProject.ALL_INTERFACES,
+                                        "--port",
+                                        port));
+            }
+        }
+        return MAIN_FILES.stream().filter(this::has).findFirst().map(it -> List.of(python, it));
+    }
+
+    private String module(Path file) {
+        var path = directory.relativize(file).toString();
+        return path.substring(0, path.length() - ".py".length())
+                .replace(File.separatorChar, '.')
+                .replace(".__init__", "");
+    }
+
+    private List<List<String>> migrations() {
+        if (has("manage.py") && packages.contains("django")) {
+            return List.of(List.of(python, "manage.py", "migrate", "--noinput"));
+        }
+        return has("alembic.ini")
+                ? List.of(List.of(python, "-m", "alembic", "upgrade", "head"))
+                : List.of();
+    }
+
+    private boolean has(String file) {
+        return Files.isRegularFile(directory.resolve(file));
+    }
+}

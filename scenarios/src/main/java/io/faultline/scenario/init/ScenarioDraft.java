@@ -1,0 +1,160 @@
+package io.faultline.scenario.init;
+
+import io.faultline.scenario.format.Unbinder;
+import io.faultline.scenario.format.Yaml.Mapping;
+import io.faultline.scenario.format.YamlWriter;
+import io.faultline.scenario.service.ServiceKind;
+
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The scenario that `init` generates, before trials have chosen its client and its replicas.
+/// [ProjectScenario] derives one from a Java build, and [SurveyedScenario] from a running system.
+public abstract sealed class ScenarioDraft permits ProjectScenario, SurveyedScenario {
+
+    /// The directory beside the scenario that has the files which `init` makes for programs.
+    static final String FILES = "faultline-files";
+
+    static final String NEEDS_ACCOUNT =
+            "put the name and password of an existing account into the client's setup";
+
+    /// The name of each backing service's host.
+    static final Map<ServiceKind, String> HOSTS =
+            Map.of(
+                    ServiceKind.POSTGRES,
+                    "db",
+                    ServiceKind.MARIADB,
+                    "mariadb",
+                    ServiceKind.MONGODB,
+                    "mongodb",
+                    ServiceKind.REDIS,
+                    "cache",
+                    ServiceKind.KAFKA,
+                    "events",
+                    ServiceKind.ZOOKEEPER,
+                    "zk");
+
+    /// Names that a program cannot have, besides those of the backing services.
+    static final List<String> RESERVED = List.of(ClientDraft.NAME, "coordinator", "libraries");
+
+    private static final int MAX_NAME = 40;
+
+    /// The choices that the project does not determine.
+    ///
+    /// @param isReplicated whether the program runs on two hosts
+    record Choice(Optional<ClientDraft> client, boolean isReplicated) {}
+
+    ScenarioDraft() {}
+
+    abstract String name();
+
+    /// The real path of the directory of the scenario file.
+    abstract Path folder();
+
+    /// The part of the scenario that does not depend on the client.
+    abstract String system(boolean isReplicated);
+
+    /// The clients that may check data, the most promising first.
+    abstract List<ClientDraft> clients();
+
+    /// The client to use if none of those works.
+    Optional<ClientDraft> fallback() {
+        return Optional.empty();
+    }
+
+    /// The service in the example that stands for a missing client.
+    abstract ClientTarget exampleTarget();
+
+    abstract boolean canBeReplicated();
+
+    /// The scenario's `clients.readyWithin`, if the default is too short.
+    abstract Optional<String> readyWithin();
+
+    /// How long a trial waits for its clients.
+    String trialReadyWithin() {
+        return readyWithin().orElse("12s");
+    }
+
+    /// What was found in the project, one line each.
+    abstract List<String> findings(Choice choice);
+
+    /// What limits the meaning of a search, one line each.
+    abstract List<String> warnings(Choice choice);
+
+    /// What the user has to complete, one line each.
+    abstract List<String> gaps(Choice choice);
+
+    /// The scenario file. Without a client, it has an example of one as a comment.
+    final String text(Choice choice) {
+        var clients =
+                map(
+                        ClientDraft.NAME,
+                        choice.client
+                                .map(it -> it.settings(ClientDraft.NAME))
+                                .orElseGet(this::exampleClient));
+        readyWithin().ifPresent(it -> clients.put("readyWithin", it));
+        var checks =
+                yaml(
+                        "clients",
+                        clients,
+                        "expect",
+                        choice.client
+                                .map(ClientDraft::expectations)
+                                .orElse(Map.of("always", List.of("exactly-once"))));
+        return Stream.concat(
+                                gaps(choice).stream().map("To do: "::concat),
+                                warnings(choice).stream().map("Note: "::concat))
+                        .map(YamlWriter::comment)
+                        .collect(Collectors.joining())
+                + system(choice.isReplicated)
+                + (choice.client.isPresent()
+                        ? checks
+                        : checks.lines().map(YamlWriter::comment).collect(Collectors.joining())
+                                + yaml(
+                                        "phases",
+                                        map("warmup", "10s", "chaos", "30s", "quiet", "15s")))
+                + yaml("swarm", map("faults", 6));
+    }
+
+    private Map<String, Object> exampleClient() {
+        return map(
+                "http",
+                exampleTarget().settings(0, Map.of()),
+                "write",
+                map("post", "/PATH", "json", map("key", SampleRequest.ID)),
+                "list",
+                map("get", "/PATH", "ids", "$[*].key"));
+    }
+
+    /// Converts a text to a valid host name; empty if that is not possible.
+    static String hostname(String text) {
+        var name =
+                text.toLowerCase(Locale.ROOT)
+                        .replaceAll("[^a-z0-9]+", "-")
+                        .replaceAll("^[^a-z]+|-$", "");
+        return name.length() > MAX_NAME ? "" : name;
+    }
+
+    static String yaml(Object... entries) {
+        return yaml(map(entries));
+    }
+
+    static String yaml(Map<String, Object> entries) {
+        return YamlWriter.write((Mapping) Unbinder.any(entries));
+    }
+
+    /// @param entries keys, each followed by its value
+    static Map<String, Object> map(Object... entries) {
+        var map = new LinkedHashMap<String, Object>();
+        for (int i = 0; i < entries.length; i += 2) {
+            map.put((String) entries[i], entries[i + 1]);
+        }
+        return map;
+    }
+}

@@ -1,0 +1,86 @@
+package io.faultline.scenario.init;
+
+import io.faultline.scenario.service.ServiceKind;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The programs of a system whose source code `init` does not read. A [Survey] examines them while
+/// they run.
+public sealed interface Stack permits CommandStack, ComposeStack {
+
+    /// A port that may receive the system's traffic.
+    ///
+    /// @param host the name of a program
+    record Address(String host, int port) {}
+
+    /// A database server whose tables a client could read.
+    ///
+    /// @param user empty if the server needs none
+    record Database(
+            String host, ServiceKind kind, Optional<String> user, Optional<String> password) {
+
+        /// Whether a declared client can list what a server of this kind stores.
+        static boolean canBeRead(ServiceKind kind) {
+            return kind.jdbcDriver().isPresent() || kind == ServiceKind.MONGODB;
+        }
+    }
+
+    String name();
+
+    /// The real path of the directory of the scenario file.
+    Path folder();
+
+    /// The entries of the scenario that describe the system, which the caller may change.
+    Map<String, Object> settings(boolean isReplicated);
+
+    /// The most likely first.
+    List<Address> addresses();
+
+    /// The host on which a survey finds a program.
+    default String firstHost(String program) {
+        return program;
+    }
+
+    /// The paths that its health checks request.
+    default List<String> healthPaths() {
+        return List.of();
+    }
+
+    /// The value of `Authorization` for an administrator that its settings create.
+    default Optional<String> account() {
+        return Optional.empty();
+    }
+
+    List<Database> databases();
+
+    /// How long it may take to start.
+    Duration longestStart();
+
+    default boolean canBeReplicated() {
+        return false;
+    }
+
+    /// Corrects its settings by what a survey has shown.
+    ///
+    /// @return whether anything has changed
+    default boolean adapt(Survey survey) {
+        return false;
+    }
+
+    /// What was found in the project, one line each.
+    List<String> findings();
+
+    /// What limits the meaning of a search, one line each.
+    default List<String> warnings() {
+        return List.of();
+    }
+
+    /// What the user has to complete, one line each.
+    default List<String> gaps() {
+        return List.of();
+    }
+}

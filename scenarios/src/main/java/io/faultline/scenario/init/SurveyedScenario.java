@@ -1,0 +1,296 @@
+package io.faultline.scenario.init;
+
+import io.faultline.driver.ProbeFinding;
+import io.faultline.driver.ProbeFinding.Column;
+import io.faultline.driver.ProbeFinding.Page;
+import io.faultline.driver.ProbeFinding.Purpose;
+import io.faultline.driver.ProbeFinding.Server;
+import io.faultline.driver.ProbeFinding.Table;
+import io.faultline.model.RecordCopier;
+import io.faultline.scenario.Scenario;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Generates the scenario for a [Stack] from a [Survey] of it. The routes are those of the OpenAPI
+/// document that the service publishes, or else those that are named like its tables.
+public final class SurveyedScenario extends ScenarioDraft {
+
+    /// A start that takes longer could exceed the default of `clients.readyWithin` in another seed.
+    private static final Duration SLOW_START = Duration.ofSeconds(30);
+
+    private static final Duration MARGIN = Duration.ofSeconds(10);
+    private static final int LISTED = 10;
+
+    /// The query parameters that limit the length of a list.
+    private static final List<String> LIMITS =
+            List.of("limit", "size", "per_page", "page_size", "take");
+
+    private final Stack stack;
+    private final Survey survey;
+    private final TableCatalog catalog;
+    private final Map<Server, ClientTarget> targets = new LinkedHashMap<>();
+    private final List<String> documents = new ArrayList<>();
+
+    /// Runs the survey.
+    ///
+    /// @throws ScenarioException if a program cannot be prepared
+    /// @throws IllegalArgumentException if the driver of a database cannot be fetched
+    public SurveyedScenario(Stack stack, Consumer<String> progress) {
+        this.stack = stack;
+        survey = Survey.of(stack, progress);
+        catalog = new TableCatalog(survey.all(Column.class), stack.databases());
+        survey.all(Page.class)
+                .forEach(page ->
+                        targets.computeIfAbsent(
+                                page.server(),
+                                server ->
+                                        new ClientTarget(
+                                                program(server),
+                                                server.port(),
+                                                server.usesTls(),
+                                                server.hostHeader().isEmpty()
+                                                        ? Map.of()
+                                                        : Map.of("Host", server.hostHeader()),
+                                                account(server),
+                                                api(server))));
+    }
+
+    private Map<String, String> account(Server server) {
+        return survey.all(Page.class).stream()
+                        .anyMatch(it -> it.server().equals(server) && it.isProtected())
+                ? Map.of("Authorization", stack.account().orElseThrow())
+                : Map.of();
+    }
+
+    private String program(Server server) {
+        return stack.addresses().stream()
+                .map(Stack.Address::host)
+                .filter(it -> stack.firstHost(it).equals(server.host()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private Stream<Page> pages(Purpose purpose) {
+        return survey.all(Page.class).stream().filter(it -> it.purpose() == purpose);
+    }
+
+    private ServiceApi api(Server server) {
+        for (var page : pages(Purpose.DOCUMENT).filter(it -> it.server().equals(server)).toList()) {
+            var document = OpenApiDocument.parse(SwaggerDocument.asOpenApi(page.body()));
+            if (document.isPresent()) {
+                documents.add("%s: OpenAPI document at %s".formatted(program(server), page.path()));
+                return new ServiceApi(
+                        document.get().routes().stream()
+                                .map(it -> it.below(document.get().basePath()))
+                                .toList(),
+                        document.get().tokenHeaders(),
+                        Optional.empty());
+            }
+        }
+        return new ServiceApi(
+                pages(Purpose.COLLECTION)
+                        .filter(it -> it.server().equals(server))
+                        .map(Page::path)
+                        .distinct()
+                        .flatMap(it -> catalog.routes(it).stream())
+                        .toList(),
+                List.of(),
+                Optional.empty());
+    }
+
+    @Override
+    String name() {
+        return stack.name();
+    }
+
+    @Override
+    Path folder() {
+        return stack.folder();
+    }
+
+    @Override
+    String system(boolean isReplicated) {
+        return yaml("apiVersion", Scenario.API_VERSION, "name", name())
+                + yaml(stack.settings(isReplicated));
+    }
+
+    /// A table comes before a route, which may limit its list to more items than a trial writes.
+    @Override
+    List<ClientDraft> clients() {
+        return WritingClient.withLogins(
+                targets.values().stream()
+                        .flatMap(target ->
+                                WorkloadDraft.of(target.api(), catalog).stream()
+                                        .sorted(
+                                                Comparator.comparing(it ->
+                                                        it.source() != WorkloadDraft.Source.TABLE))
+                                        .flatMap(it ->
+                                                Stream.concat(
+                                                        unlimited(it, target.api()).stream(),
+                                                        Stream.of(it)))
+                                        .map(it -> new WritingClient(target, it, 0))));
+    }
+
+    /// The same workload with a request for all items, if its list has a parameter for that.
+    private static Optional<WorkloadDraft> unlimited(WorkloadDraft workload, ServiceApi api) {
+        return api.routes().stream()
+                .filter(it -> !it.isPost() && it.path().equals(workload.list().get("get")))
+                .flatMap(route ->
+                        route.options().stream()
+                                .filter(it -> LIMITS.contains(WorkloadDraft.snakeCase(it)))
+                                .map(it -> route.path() + "?" + it + "=100000"))
+                .findFirst()
+                .map(path -> {
+                    var list = new LinkedHashMap<>(workload.list());
+                    list.put("get", path);
+                    list.remove("pageParameter");
+                    return RecordCopier.in(workload, "list", list);
+                });
+    }
+
+    /// Prefers a list, which needs the database. If no path has answered, the trial shows why.
+    @Override
+    Optional<ClientDraft> fallback() {
+        var answered =
+                targets.keySet().stream()
+                        .flatMap(server ->
+                                Stream.concat(pages(Purpose.COLLECTION), pages(Purpose.HEALTH))
+                                        .filter(it ->
+                                                it.server().equals(server) && !it.isProtected()))
+                        .min(Comparator.comparing(it -> it.purpose() != Purpose.COLLECTION));
+        return answered.or(
+                        () -> pages(Purpose.DOCUMENT).filter(it -> !it.isProtected()).findFirst())
+                .<ClientDraft>map(it -> new ReadingClient(targets.get(it.server()), it.path()))
+                .or(() ->
+                        stack.addresses().stream()
+                                .findFirst()
+                                .map(_ -> new ReadingClient(exampleTarget(), "/")));
+    }
+
+    @Override
+    ClientTarget exampleTarget() {
+        var address =
+                stack.addresses().stream()
+                        .min(
+                                Comparator.comparing(
+                                        it -> !survey.ports(it.host()).contains(it.port())))
+                        .orElse(new Stack.Address("HOST", ProgramDraft.DEFAULT_PORT));
+        return new ClientTarget(
+                address.host(),
+                address.port(),
+                false,
+                Map.of(),
+                Map.of(),
+                new ServiceApi(List.of(), List.of(), Optional.empty()));
+    }
+
+    @Override
+    boolean canBeReplicated() {
+        return stack.canBeReplicated();
+    }
+
+    @Override
+    Optional<String> readyWithin() {
+        return Optional.of(survey.duration())
+                .filter(it -> !targets.isEmpty() && it.compareTo(SLOW_START) > 0)
+                .map(it -> Survey.seconds(it.multipliedBy(2)));
+    }
+
+    @Override
+    String trialReadyWithin() {
+        return Survey.seconds(survey.duration().plus(MARGIN));
+    }
+
+    @Override
+    List<String> findings(Choice choice) {
+        var lines = new ArrayList<>(stack.findings());
+        lines.addAll(documents);
+        catalog.tables().stream()
+                .collect(
+                        Collectors.groupingBy(
+                                it -> "%s: database %s".formatted(it.host(), it.database()),
+                                LinkedHashMap::new,
+                                Collectors.mapping(Table::name, Collectors.toList())))
+                .forEach((database, tables) -> lines.add(database + " with " + listed(tables)));
+        choice.client().ifPresent(it -> lines.addAll(it.findings()));
+        return lines;
+    }
+
+    private static String listed(List<?> items) {
+        return items.stream().limit(LISTED).map(Object::toString).collect(Collectors.joining(", "))
+                + (items.size() > LISTED ? " and %s more".formatted(items.size() - LISTED) : "");
+    }
+
+    @Override
+    List<String> warnings(Choice choice) {
+        var lines = new ArrayList<>(stack.warnings());
+        for (var failure : survey.all(ProbeFinding.Failure.class)) {
+            if (stack.databases().stream().anyMatch(it -> it.host().equals(failure.host()))) {
+                lines.add(
+                        "the tables of %s could not be read: %s"
+                                .formatted(failure.host(), failure.reason()));
+            }
+        }
+        if (choice.client()
+                .filter(it -> it instanceof WritingClient && !it.target().account().isEmpty())
+                .isPresent()) {
+            lines.add(
+                    "the client's Authorization header has the administrator's password from the"
+                            + " service's environment, in Base64");
+        }
+        if (targets.isEmpty() && choice.client().isPresent()) {
+            lines.add(
+                    "no request was answered, so the client is a guess that checks no data; if the"
+                        + " cause is in the project, correct it there, delete this scenario and run"
+                        + " init again");
+        } else if (choice.client().orElse(null) instanceof ReadingClient client) {
+            lines.add(
+                    "a search checks that the programs recover and that GET %s answers again, but not that any data survives"
+                            .formatted(client.path()));
+            var routes =
+                    targets.values().stream()
+                            .flatMap(it -> it.api().routes().stream())
+                            .filter(HttpRoute::isPost)
+                            .toList();
+            lines.add(
+                    "to check data, replace read with a request that stores $id (write) and one"
+                            + " that returns all stored ids (list), and expect exactly-once; "
+                            + (routes.isEmpty()
+                                    ? "the service showed no route for writes in an OpenAPI"
+                                            + " document"
+                                    : "the routes include " + listed(routes)));
+        }
+        return lines;
+    }
+
+    @Override
+    List<String> gaps(Choice choice) {
+        var gaps = new ArrayList<>(stack.gaps());
+        stack.addresses().stream()
+                .map(Stack.Address::host)
+                .distinct()
+                .filter(it -> targets.isEmpty() && survey.isHidden(it))
+                .forEach(it ->
+                        gaps.add(
+                                "make %s listen on 0.0.0.0; other hosts cannot reach its loopback interface"
+                                        .formatted(it)));
+        if (choice.client().isEmpty()) {
+            gaps.add(
+                    "complete the client, then uncomment clients and expect; no service publishes a"
+                            + " port for HTTP, so no data is checked");
+        } else if (choice.client().get().needsAccount()) {
+            gaps.add(NEEDS_ACCOUNT);
+        }
+        return gaps;
+    }
+}

@@ -1,0 +1,198 @@
+package io.faultline.scenario.init;
+
+import io.faultline.driver.ProbeFinding.Column;
+import io.faultline.driver.ProbeFinding.Table;
+import io.faultline.model.RecordCopier;
+import io.faultline.scenario.init.JsonType.Kind;
+import io.faultline.scenario.init.JsonType.Use;
+import io.faultline.scenario.init.SampleRequest.Carrier;
+import io.faultline.scenario.service.ServiceKind;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The tables and collections that a [Survey] has found, and the requests and queries that they
+/// suggest.
+final class TableCatalog implements WorkloadDraft.Stores {
+
+    private static final int MAX_CARRIERS = 2;
+
+    /// A collection has no schema, so a request to it guesses its fields.
+    private static final List<String> USUAL_FIELDS = List.of("name", "title", "text");
+
+    private final Map<Table, List<Column>> tables;
+    private final List<Stack.Database> databases;
+
+    TableCatalog(List<Column> columns, List<Stack.Database> databases) {
+        this.tables =
+                columns.stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        Column::table, LinkedHashMap::new, Collectors.toList()));
+        this.databases = databases;
+    }
+
+    Set<Table> tables() {
+        return tables.keySet();
+    }
+
+    /// Reads the tables that are named like the path, or else any that has a column for the id.
+    @Override
+    public List<WorkloadDraft> reading(SampleRequest request, String noun) {
+        var named = named(noun);
+        var drafts = new ArrayList<WorkloadDraft>();
+        for (var table : named.isEmpty() ? tables.keySet() : named) {
+            request.carriers().stream()
+                    .filter(it -> !request.route().headers().contains(it.name()))
+                    .flatMap(carrier ->
+                            (isCollection(table)
+                                            ? Optional.of(find(request, carrier, table))
+                                            : select(request, carrier, table))
+                                    .stream())
+                    .limit(MAX_CARRIERS)
+                    .forEach(drafts::add);
+            if (named.contains(table) && !isCollection(table)) {
+                WorkloadDraft.byAssignedId(
+                                request,
+                                WorkloadDraft.singular(noun),
+                                reference(table),
+                                connection(table))
+                        .ifPresent(drafts::add);
+            }
+        }
+        return drafts;
+    }
+
+    private List<Table> named(String noun) {
+        var wanted = WorkloadDraft.singular(WorkloadDraft.snakeCase(noun));
+        return tables.keySet().stream()
+                .filter(it ->
+                        ("_" + WorkloadDraft.singular(WorkloadDraft.snakeCase(it.name())))
+                                .endsWith("_" + wanted))
+                .sorted(Comparator.comparing(it -> it.name().length()))
+                .toList();
+    }
+
+    private Optional<WorkloadDraft> select(SampleRequest request, Carrier carrier, Table table) {
+        return tables.get(table).stream()
+                .filter(it ->
+                        WorkloadDraft.snakeCase(it.name())
+                                .equals(WorkloadDraft.snakeCase(carrier.name())))
+                .findFirst()
+                .map(column ->
+                        WorkloadDraft.query(
+                                request,
+                                carrier.format(),
+                                request.settings(Optional.of(carrier)),
+                                ProgramDraft.escaped(column.reference()),
+                                reference(table),
+                                connection(table)));
+    }
+
+    private WorkloadDraft find(SampleRequest request, Carrier carrier, Table table) {
+        return new WorkloadDraft(
+                request,
+                carrier.format(),
+                request.settings(Optional.of(carrier)),
+                ScenarioDraft.map("collection", table.name(), "ids", "$." + carrier.name()),
+                WorkloadDraft.Source.TABLE,
+                "collection " + table.name(),
+                connection(table));
+    }
+
+    private static String reference(Table table) {
+        return ProgramDraft.escaped(table.reference());
+    }
+
+    /// The account stays out of the scenario: a client finds it in the server's environment.
+    private Map<String, Object> connection(Table table) {
+        var settings =
+                ScenarioDraft.map("hosts", List.of(table.host()), "database", table.database());
+        return Map.of(isCollection(table) ? "mongodb" : "sql", settings);
+    }
+
+    private boolean isCollection(Table table) {
+        return server(table).kind() == ServiceKind.MONGODB;
+    }
+
+    private Stack.Database server(Table table) {
+        return databases.stream()
+                .filter(it -> it.host().equals(table.host()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /// The routes of a path that answers and is named like a table: a GET, and a POST whose fields
+    /// are the table's columns.
+    List<HttpRoute> routes(String path) {
+        var list =
+                new HttpRoute(
+                        "GET",
+                        path,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        Optional.empty(),
+                        false,
+                        JsonType.UNKNOWN);
+        return named(list.noun()).stream()
+                .limit(1)
+                .flatMap(table ->
+                        Stream.of(
+                                list,
+                                RecordCopier.in(
+                                        list, "method", "POST", "body", Optional.of(body(table)))))
+                .toList();
+    }
+
+    /// It has the texts, and any other column that needs a value.
+    private JsonType body(Table table) {
+        var fields = new LinkedHashMap<String, JsonType>();
+        if (isCollection(table)) {
+            USUAL_FIELDS.forEach(it -> fields.put(it, JsonType.of(Kind.TEXT)));
+        }
+        for (var column : tables.get(table)) {
+            var type = type(column);
+            boolean isRequired = !column.isNullable() && !column.hasDefault();
+            if (!column.name().equals("id")
+                    && type.isScalar()
+                    && (isRequired || type.kind() == Kind.TEXT)) {
+                fields.put(
+                        column.name(), type.with("use", isRequired ? Use.REQUIRED : Use.OPTIONAL));
+            }
+        }
+        return JsonType.objectOf(fields);
+    }
+
+    private static JsonType type(Column column) {
+        return switch (column.type()) {
+            case "text", "character varying", "varchar", "tinytext", "mediumtext", "longtext" ->
+                    column.name().contains("email")
+                            ? JsonType.formatted("email")
+                            : JsonType.of(Kind.TEXT)
+                                    .with(
+                                            "max",
+                                            column.length() > 0 ? column.length() : Long.MAX_VALUE);
+            case "integer",
+                    "int",
+                    "smallint",
+                    "bigint",
+                    "numeric",
+                    "decimal",
+                    "real",
+                    "float",
+                    "double",
+                    "double precision" ->
+                    JsonType.of(Kind.NUMBER);
+            case "boolean", "tinyint" -> JsonType.of(Kind.BOOLEAN);
+            default -> JsonType.UNKNOWN;
+        };
+    }
+}

@@ -1,0 +1,111 @@
+package io.faultline.scenario.init;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.faultline.scenario.InstalledPrograms;
+import io.faultline.scenario.ServerScenarios;
+import io.faultline.scenario.service.ServiceKind;
+
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Path;
+
+/// `init` writes a working scenario for a small service in Node.js, Python and Go.
+@Tag("slow")
+@Tag("languages")
+class CommandProjectsTest {
+
+    @TempDir private Path directory;
+    private TrialProject project;
+
+    @BeforeAll
+    static void requireSupervisor() {
+        ServerScenarios.assumeSupervisor();
+    }
+
+    private void copy(String language, String... commands) throws IOException {
+        InstalledPrograms.assume(commands);
+        project = TrialProject.copy(language, directory);
+    }
+
+    @Test
+    @Tag("quick")
+    void aServiceWithoutADocumentGetsAClientThatOnlyReads() throws IOException {
+        copy("node", "node");
+
+        assertThat(project.init().output())
+                .contains("reads GET /healthz", "ready:", "no data is checked", "to check data");
+        assertThat(project.text())
+                .contains(
+                        "command: [node, status.js]",
+                        "Host: localhost",
+                        "programs-up",
+                        "but not that any data survives");
+        assertThat(project.run(TrialProject.kill("app")).exitCode()).isZero();
+    }
+
+    @Test
+    void aServiceThatOtherHostsCannotReachIsWrittenWithTheRemedy() throws IOException {
+        copy("node", "node");
+        project.replace("status.js", "0.0.0.0", "localhost");
+
+        assertThat(project.init().output())
+                .contains("make app listen on 0.0.0.0", "failed:")
+                .doesNotContain("ready:");
+    }
+
+    @Test
+    void aServiceThatDoesNotStartIsWrittenWithItsError() throws IOException {
+        copy("node", "node");
+        project.replace("status.js", "node:http", "absent");
+
+        assertThat(project.init().output())
+                .contains("failed:", "faultline.yaml:", "Cannot find module 'absent'")
+                .doesNotContain("ready:");
+    }
+
+    @Test
+    void theDocumentAndTheTablesOfTheRunningServiceGiveALoginAndAQuery() throws IOException {
+        ServerScenarios.assumeServer(ServiceKind.POSTGRES);
+        copy("python", "python3", "psql");
+
+        assertThat(project.init().output())
+                .contains(
+                        "OpenAPI document at /openapi.json",
+                        "database diary with Note, account",
+                        "writes succeed");
+        assertThat(project.text())
+                .contains(
+                        "port: 7070",
+                        "forward:",
+                        "form: { username: \"client@example.com\"",
+                        "post: /notes/",
+                        "select note_text from \\\"Note\\\"");
+        assertThat(project.run(TrialProject.kill("db")).exitCode()).isZero();
+    }
+
+    @Test
+    void aWriteThatFailsItsTrialLeavesAClientThatOnlyReads() throws IOException {
+        ServerScenarios.assumeServer(ServiceKind.POSTGRES);
+        copy("python", "python3", "psql");
+        project.replace("server.py", "Bearer secret", "Bearer other");
+
+        assertThat(project.init().output())
+                .contains("no drafted write passed its trial", "status 403", "no data is checked")
+                .doesNotContain("writes succeed");
+    }
+
+    @Test
+    void aGoServerIsBuiltAndLosesItsMemoryInAKill() throws IOException {
+        copy("go", "go");
+
+        assertThat(project.init().output())
+                .contains("example.com/guests/cmd/server", "writes succeed");
+        assertThat(project.text()).contains("form: { name: \"$id\" }", "/v1/guests?limit=100000");
+        assertThat(project.run(TrialProject.kill("app")).exitCode()).isOne();
+    }
+}

@@ -1,0 +1,116 @@
+package io.faultline.scenario.init;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.faultline.scenario.ScenarioException;
+import io.faultline.scenario.service.ServiceKind;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// What `init` reads from a Compose file, before it runs it.
+class ComposeStackTest {
+
+    @TempDir private Path directory;
+
+    private ComposeStack stack(String services) throws IOException {
+        Files.writeString(
+                directory.resolve("compose.yaml"), "name: shop\nservices:\n" + services.indent(2));
+        return ComposeStack.in(directory.toRealPath(), directory.toRealPath(), Map.of())
+                .orElseThrow();
+    }
+
+    @Test
+    void aProxyTakesTheTrafficBeforeAPublishedAndAnExposedPort() throws IOException {
+        var stack =
+                stack(
+                        """
+                        inner: { build: ., expose: [9000] }
+                        my_api: { build: ., ports: ["80:8000", "9229:9229"], healthcheck: { test: "curl -f 'http://localhost:8000/ready'" } }
+                        front: { image: nginx:1, ports: ["8080:80"] }
+                        db: { image: postgres, ports: ["5433:5433"] }
+                        mail: { image: mailhog/mailhog, ports: ["8025:8025"] }
+                        """);
+
+        assertThat(stack.addresses())
+                .containsExactly(
+                        new Stack.Address("front", 80),
+                        new Stack.Address("my-api", 8000),
+                        new Stack.Address("inner", 9000));
+        assertThat(stack.healthPaths()).containsExactly("/ready");
+        assertThat(stack.settings(false)).isEqualTo(Map.of("compose", "compose.yaml"));
+    }
+
+    @Test
+    void theAccountOfADatabaseComesFromItsEnvironment() throws IOException {
+        Files.writeString(directory.resolve(".env"), "SHOP_PASSWORD=secret");
+
+        var stack =
+                stack(
+                        "db: { image: postgres:17, environment: [POSTGRES_USER=ann,"
+                                + " POSTGRES_PASSWORD=$SHOP_PASSWORD] }");
+
+        assertThat(stack.databases())
+                .containsExactly(
+                        new Stack.Database(
+                                "db",
+                                ServiceKind.POSTGRES,
+                                Optional.of("ann"),
+                                Optional.of("secret")));
+        assertThat(stack.hasApplication()).isFalse();
+    }
+
+    @Test
+    void whatIsLeftOutIsNamed() throws IOException {
+        var stack =
+                stack(
+                        """
+                        web: { build: ., group_add: [audio] }
+                        admin: { image: adminer, ports: ["8080:8080"] }
+                        """);
+
+        assertThat(ScenarioDraft.yaml(stack.settings(false)))
+                .contains("exclude: [web.group_add, admin]");
+        assertThat(stack.gaps()).singleElement().asString().contains("web works without group_add");
+        assertThat(stack.warnings()).singleElement().asString().contains("admin is left out");
+        assertThat(stack.addresses()).isEmpty();
+    }
+
+    @Test
+    void anInvalidFileIsReportedAtItsPlace() {
+        assertThatThrownBy(() -> stack("web: { imag: a }"))
+                .isInstanceOf(ScenarioException.class)
+                .hasMessageContaining("compose.yaml:3:");
+    }
+
+    @Test
+    void theVariableOfComposeSelectsOtherFiles() throws IOException {
+        Files.writeString(
+                directory.resolve("base.yml"), "services: { web: { image: web, ports: ['80'] } }");
+        Files.writeString(
+                directory.resolve("admin.yml"),
+                "services: { web: { environment: { ADMIN_USER: ann, ADMIN_PASSWORD: secret } } }");
+
+        var stack =
+                ComposeStack.in(
+                                directory.toRealPath(),
+                                directory.toRealPath(),
+                                Map.of(
+                                        "COMPOSE_FILE",
+                                        "base.yml" + File.pathSeparator + "admin.yml"))
+                        .orElseThrow();
+
+        assertThat(stack.settings(false))
+                .isEqualTo(Map.of("compose", List.of("base.yml", "admin.yml")));
+        assertThat(stack.account()).contains("Basic YW5uOnNlY3JldA==");
+    }
+}

@@ -1,0 +1,4 @@
+// A second command, which is no server.
+package main
+
+func main() {}
