@@ -59,6 +59,8 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <batik.version>1.19</batik.version>
+    <commons-compress.version>1.28.0</commons-compress.version>
+    <commons-lang.version>3.20.0</commons-lang.version>
     <commons-math.version>3.6.1</commons-math.version>
     <commons-rng.version>1.7</commons-rng.version>
     <fastcsv.version>4.4.0</fastcsv.version>
@@ -75,6 +77,7 @@
     <uplot.version>1.6.30</uplot.version>
     <jackson2.version>2.22.3</jackson2.version>
     <xgboost4j.version>3.4.0</xgboost4j.version>
+    <zstd-jni.version>1.5.7-9</zstd-jni.version>
 
     <google-java-format.version>2.0.0</google-java-format.version>
     <pmd.version>7.29.0</pmd.version>
@@ -120,11 +123,13 @@
       <dependency><groupId>io.faultline</groupId><artifactId>faultline-reports</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.faultline</groupId><artifactId>faultline-guest</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.faultline</groupId><artifactId>faultline-toolchain</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.faultline</groupId><artifactId>faultline-toolchain</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.faultline</groupId><artifactId>faultline-scenarios</artifactId><version>${project.version}</version></dependency>
 
       <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId><version>${jedis.version}</version></dependency>
       <dependency><groupId>org.mongodb</groupId><artifactId>mongodb-driver-sync</artifactId><version>${mongodb-driver-sync.version}</version></dependency>
       <dependency><groupId>com.github.fppt</groupId><artifactId>jedis-mock</artifactId><version>${jedis-mock.version}</version></dependency>
+      <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>${zstd-jni.version}</version></dependency>
       <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>${h2.version}</version></dependency>
       <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-toml</artifactId><version>${jackson-toml.version}</version></dependency>
       <dependency><groupId>io.swagger.parser.v3</groupId><artifactId>swagger-parser-v3</artifactId><version>${swagger-parser.version}</version></dependency>
@@ -150,6 +155,7 @@
         </exclusions>
       </dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
+      <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><version>${commons-compress.version}</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-math3</artifactId><version>${commons-math.version}</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-rng-simple</artifactId><version>${commons-rng.version}</version></dependency>
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.version}</version></dependency>

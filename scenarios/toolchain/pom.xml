@@ -10,11 +10,16 @@
   </parent>
 
   <artifactId>faultline-toolchain</artifactId>
-  <description>Builds and fetches the code of programs under test with Maven, Gradle, javac and conda</description>
+  <description>Builds and fetches the code of programs under test with Maven, Gradle, javac and conda, and their container images</description>
 
   <dependencies>
     <dependency><groupId>io.faultline</groupId><artifactId>faultline-reports</artifactId></dependency>
     <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></dependency>
+    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
+    <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></dependency>
+    <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId></dependency>
+    <!-- The OpenAPI parser's version; commons-compress would bring an older one. -->
+    <dependency><groupId>org.apache.commons</groupId><artifactId>commons-lang3</artifactId><version>${commons-lang.version}</version><scope>runtime</scope></dependency>
   </dependencies>
 
   <build>
@@ -37,6 +42,17 @@
             <PATH>${env.PATH}${path.separator}${maven.home}/bin</PATH>
           </environmentVariables>
         </configuration>
+      </plugin>
+      <!-- Tests of other modules build their container images with the fixtures of these tests. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>tests</id>
+            <goals><goal>test-jar</goal></goals>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>
