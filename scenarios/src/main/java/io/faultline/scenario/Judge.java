@@ -35,6 +35,7 @@ import io.faultline.scenario.judge.FaultTargets;
 import io.faultline.scenario.judge.InvariantCheck;
 import io.faultline.scenario.judge.Supervision;
 import io.faultline.scenario.judge.ThresholdCheck;
+import io.faultline.scenario.program.ImageProgram;
 
 import java.util.Arrays;
 import java.util.HashSet;
@@ -188,7 +189,7 @@ public record Judge(Scenario scenario) {
                 ReplicaGroups.of(programs),
                 serverNames(scenario),
                 programs.hosts().stream()
-                        .filter(it -> programs.whole(it).healthcheck().isPresent())
+                        .filter(it -> ImageProgram.healthCheck(programs.whole(it)).isPresent())
                         .collect(Collectors.toSet()),
                 clients.keySet().stream()
                         .collect(

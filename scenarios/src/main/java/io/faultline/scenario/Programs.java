@@ -238,7 +238,7 @@ public record Programs(
         return new ProgramLaunch(
                 settings,
                 jvmOptions
-                        .filter(_ -> service(name).isEmpty() && settings.command().isEmpty())
+                        .filter(_ -> service(name).isEmpty() && !settings.isCommand())
                         .orElse(List.of()),
                 enableAssertions.orElse(false),
                 startDate.map(StartDateSetting::instant));

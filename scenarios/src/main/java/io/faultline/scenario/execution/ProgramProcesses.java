@@ -124,7 +124,7 @@ record ProgramProcesses(
                                 new NodeId(host),
                                 launch,
                                 isImage
-                                        ? directories.make(host, Optional.empty())
+                                        ? directories.makeEmpty(host)
                                         : isCommand
                                                 ? directories.makeForCommand(host, settings.files())
                                                 : directories.make(host, settings.files()),

@@ -119,10 +119,14 @@ record FirstStart(ProgramSettings settings, String host, Optional<Instant> start
                                 System.err.println(
                                         "faultline: running the first start of %s on %s (first use) ..."
                                                 .formatted(name, host));
-                                WorkerJvmPool.runOnce(
+                                if (!WorkerJvmPool.runOnce(
                                         JvmCommand.UNPATCHED,
                                         new Job(this, directory.toString()),
-                                        _ -> {});
+                                        _ -> {})) {
+                                    System.err.println(
+                                            "faultline: %s does not start and stop cleanly without the other hosts, so every run repeats its first start"
+                                                    .formatted(host));
+                                }
                             }));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -148,8 +152,7 @@ record FirstStart(ProgramSettings settings, String host, Optional<Instant> start
                             new NativeSpec(
                                     node,
                                     launch,
-                                    ProgramDirectories.forNewRun()
-                                            .make(start.host, Optional.empty())),
+                                    ProgramDirectories.forNewRun().makeEmpty(start.host)),
                             "startDate",
                             Optional.of(date));
             var policies =

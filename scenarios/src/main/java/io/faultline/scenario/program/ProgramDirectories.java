@@ -58,6 +58,11 @@ public final class ProgramDirectories {
         }
     }
 
+    /// A new root for a container, whose files the supervisor creates.
+    public Path makeEmpty(String program) {
+        return fill(program, PLACE.resolve(program), Optional.empty());
+    }
+
     /// A new root with the files of a command. Relative names are in its working directory.
     public Path makeForCommand(String program, Optional<ProgramFiles> files) {
         var root = make(program, Optional.empty());

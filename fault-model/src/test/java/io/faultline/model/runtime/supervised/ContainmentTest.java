@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// A native program changes nothing outside its host, and leaves nothing behind.
 class ContainmentTest {
@@ -132,7 +133,8 @@ class ContainmentTest {
                         Map.of(),
                         List.of(),
                         "/",
-                        Duration.ofMillis(100));
+                        Duration.ofMillis(100),
+                        Optional.empty());
 
         assertThatThrownBy(() -> finish(ShellRun.of(place, 1, new NativeLaunch(command))))
                 .cause()
