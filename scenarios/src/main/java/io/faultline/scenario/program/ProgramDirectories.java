@@ -60,7 +60,8 @@ public final class ProgramDirectories {
 
     /// A new root for a container, whose files the supervisor creates.
     public Path makeEmpty(String program) {
-        return fill(program, PLACE.resolve(program), Optional.empty());
+        var root = PLACE.resolve(program);
+        return fill(program, root, Optional.empty(), root);
     }
 
     /// A new root with the files of a command. Relative names are in its working directory.
