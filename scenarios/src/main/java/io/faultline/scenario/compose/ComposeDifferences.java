@@ -4,6 +4,7 @@ import io.faultline.scenario.compose.ComposeService.Mount;
 import io.faultline.scenario.format.DataFiles;
 import io.faultline.scenario.format.Place;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -79,6 +80,11 @@ record ComposeDifferences(ComposeProject project, List<ProgramTree> programs, Da
                         mount.place(),
                         "%s is not mounted, because programs.%s replaces the image"
                                 .formatted(source, program.name()));
+            } else if (Files.notExists(source)) {
+                note(
+                        mount.place(),
+                        "%s does not exist, so %s mounts an empty directory"
+                                .formatted(source, name));
             } else if (!source.startsWith(project.directory())) {
                 note(
                         mount.place(),

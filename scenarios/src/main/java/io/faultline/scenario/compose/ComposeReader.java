@@ -84,7 +84,7 @@ public final class ComposeReader {
         var directory = selection.directory().toAbsolutePath().normalize();
         var given =
                 readsEnvFiles ? loader.withDotEnv(process, selection.directory(), place) : process;
-        var files = selection.allFiles(given);
+        var files = selection.allFiles(given, values);
         var name = name(files, directory, given);
         var variables =
                 given.withDefaults(

@@ -60,7 +60,7 @@ public record ComposeSelection(
         return ComposeLoader.directoryOf(files.getFirst());
     }
 
-    List<Path> allFiles(Variables variables) {
+    List<Path> allFiles(Variables variables, Values values) {
         var file = files.getFirst();
         if (!findsOverride || !hasDefaultName(file)) {
             return files;
@@ -69,7 +69,9 @@ public record ComposeSelection(
         var listed =
                 variables.get("COMPOSE_FILE").stream()
                         .flatMap(it -> Stream.of(it.split(Pattern.quote(separator))))
-                        .map(it -> directory().resolve(it).normalize())
+                        .flatMap(it ->
+                                values.parsed(Trees.text(place, it), directory()::resolve).stream())
+                        .map(Path::normalize)
                         .toList();
         return listed.contains(file.normalize())
                 ? listed

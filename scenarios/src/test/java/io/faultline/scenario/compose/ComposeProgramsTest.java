@@ -251,7 +251,7 @@ class ComposeProgramsTest {
                 "compose.yaml",
                 """
                 services:
-                  web: { image: web, volumes: ["./static:/app", "own:/own"] }
+                  web: { image: web, volumes: ["./static:/app", "own:/own", "./none:/none"] }
                   worker: { image: web, volumes: ["./static:/app:ro", "..:/up:ro"] }
                   cache: { image: cache, volumes: ["data:/data"], deploy: { replicas: 2 } }
                   off: { image: off, deploy: { replicas: 0 } }
@@ -262,6 +262,7 @@ class ComposeProgramsTest {
         assertThat(notes)
                 .map(it -> it.split(": ")[1])
                 .containsExactly(
+                        "none does not exist, so web mounts an empty directory",
                         "worker mounts %s from outside the project"
                                 .formatted(directory.getParent()),
                         "static is not shared by web, worker",
