@@ -273,6 +273,19 @@ class AliasesTest {
     }
 
     @Test
+    void aClientThatWaitsInVainForAnAliasNamesTheHostThatHasExited() {
+        var run =
+                run(
+                        "aliases: [api.example]",
+                        "arguments: []",
+                        "clients: { readyWithin: 1s, client: { http: { hosts: [api.example] },"
+                                + " write: { post: /, body: $id }, list: { get: / } } }");
+
+        assertThat(InlineRuns.judgement(run.result(), "clients are ready").finding())
+                .contains("cannot connect to api.example:8080", "app exited at");
+    }
+
+    @Test
     void anHttpClientCannotUseAnAliasThatIsInvalidInAUrl() {
         assertThatThrownBy(() ->
                         scenario(

@@ -4,7 +4,6 @@ import io.faultline.jdk.GuestReport.ClientStatus;
 import io.faultline.jdk.GuestReport.Status;
 import io.faultline.kernel.Annotation;
 import io.faultline.kernel.Trace;
-import io.faultline.model.cluster.NodeId;
 import io.faultline.model.observation.ProgramObserved.ProgramExited;
 import io.faultline.model.observation.ProgramObserved.ProgramStarted;
 import io.faultline.report.invariant.history.ClientCall;
@@ -14,6 +13,7 @@ import io.faultline.report.verdict.Answer;
 import io.faultline.report.verdict.CheckKind;
 import io.faultline.report.verdict.Concern;
 import io.faultline.report.verdict.Judgement;
+import io.faultline.scenario.SystemUnderTest;
 import io.faultline.scenario.client.Clients;
 
 import java.util.EnumMap;
@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,18 +31,17 @@ import java.util.stream.Stream;
 final class DeclaredClientCheck {
 
     private final Clients clients;
-    private final Predicate<String> restarts;
+    private final SystemUnderTest system;
     private final ClientHistory history;
 
     // Both are looked up, never iterated.
     private final Map<String, Map<Status, Annotation<ClientStatus>>> latest = new HashMap<>();
     private final Map<String, Trace.Entry> exits = new HashMap<>();
 
-    /// @param restarts whether a host restarts its program when it exits
     DeclaredClientCheck(
-            Clients clients, Predicate<String> restarts, Trace trace, ClientHistory history) {
+            Clients clients, SystemUnderTest system, Trace trace, ClientHistory history) {
         this.clients = clients;
-        this.restarts = restarts;
+        this.system = system;
         this.history = history;
         clients.names().forEach(name -> latest.put(name, new EnumMap<>(Status.class)));
         for (var report : Annotation.in(trace, ClientStatus.class)) {
@@ -155,27 +153,24 @@ final class DeclaredClientCheck {
                                         : "; " + exited + restartAdvice(client)),
                         last.map(it -> OptionalInt.of(it.entry().index()))
                                 .orElse(OptionalInt.empty()))
-                .about(
-                        Stream.concat(
-                                        Stream.of(client),
-                                        clients.clients().get(client).hosts().stream()
-                                                .map(NodeId::name))
-                                .toList());
+                .about(Stream.concat(Stream.of(client), servers(client)).toList());
+    }
+
+    private Stream<String> servers(String client) {
+        return clients.clients().get(client).hosts().stream()
+                .flatMap(it -> system.hostsBehind(it.name()).stream())
+                .distinct();
     }
 
     private String restartAdvice(String client) {
-        return clients.clients().get(client).hosts().stream()
-                        .map(NodeId::name)
-                        .filter(exits::containsKey)
-                        .allMatch(restarts)
+        return servers(client).filter(exits::containsKey).allMatch(system::restarts)
                 ? ""
                 : "; restartAfter restarts a program";
     }
 
     /// Describes the client's servers that have exited.
     private String exited(String client) {
-        return clients.clients().get(client).hosts().stream()
-                .map(NodeId::name)
+        return servers(client)
                 .filter(exits::containsKey)
                 .map(exits::get)
                 .map(exit ->

@@ -23,7 +23,7 @@ public final class RunChecks {
                                     .map(it ->
                                             new DeclaredClientCheck(
                                                             it,
-                                                            run.scenario().system()::restarts,
+                                                            run.scenario().system(),
                                                             run.trace(),
                                                             run.clients())
                                                     .judge(run.isComplete()))
