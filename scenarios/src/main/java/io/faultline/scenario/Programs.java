@@ -189,9 +189,16 @@ public record Programs(
                 .findFirst();
     }
 
-    /// The settings of a program or host, including those inherited through `like`.
+    /// The settings of a program, a host or the first host of an alias, including those inherited
+    /// through `like`.
     public ProgramSettings whole(String name) {
-        return whole(programOn(name).orElse(name), programs);
+        return whole(
+                programOn(name)
+                        .orElseGet(() ->
+                                programs.containsKey(name)
+                                        ? name
+                                        : programOn(hostsBehind(name).getFirst()).orElse(name)),
+                programs);
     }
 
     @Override
@@ -273,7 +280,7 @@ public record Programs(
 
     @Override
     public Optional<ServiceKind> service(String name) {
-        return whole(programs.containsKey(name) ? name : hostsBehind(name).getFirst()).service();
+        return whole(name).service();
     }
 
     /// The names of the versions of a program or host, besides the one that it starts with.
