@@ -166,22 +166,20 @@ public final class HostFiles {
         return path;
     }
 
-    /// Where a copy of an image's executable is kept that names the image's dynamic linker.
+    /// Where a copy of an image's executable is kept that names the image's dynamic linker. Linux
+    /// names a process after its file, so the copy has the name of the original.
     Optional<Path> relinked(String executable, String linker) {
         var copy =
                 inImage(executable)
-                        .flatMap(one ->
-                                inImage(linker)
-                                        .map(other ->
-                                                Path.of(memory)
-                                                        .resolveSibling("relinked")
-                                                        .resolve(
-                                                                ""
-                                                                        + UUID.nameUUIDFromBytes(
-                                                                                (one + '\0' + other)
-                                                                                        .getBytes(
-                                                                                                StandardCharsets
-                                                                                                        .UTF_8)))));
+                        .flatMap(one -> inImage(linker).map(other -> one + '\0' + other))
+                        .map(it -> UUID.nameUUIDFromBytes(it.getBytes(StandardCharsets.UTF_8)))
+                        .map(it ->
+                                Path.of(memory)
+                                        .resolveSibling(
+                                                "relinked/"
+                                                        + it
+                                                        + executable.substring(
+                                                                executable.lastIndexOf('/'))));
         copy.ifPresent(it -> names.put(it.toString(), executable));
         return copy;
     }
