@@ -289,9 +289,9 @@ class ProgramsTest {
                         + " lower-case letters, digits and dashes; got 'Client'");
         refuses(
                 REST + "programs: { zk1: {} }",
-                "programs.yaml:5:18: zk1: a program must have service, command, project (a Maven or"
-                        + " Gradle directory), main (a fully qualified class name), like (another"
-                        + " program), or a single jar with a Main-Class as its classPath");
+                "programs.yaml:5:18: zk1: a program must have service, image, command, project (a"
+                        + " Maven or Gradle directory), main (a fully qualified class name), like"
+                        + " (another program), or a single jar with a Main-Class as its classPath");
         refuses(
                 REST + "programs: { zk1: { main: SERVER } }\ntopology: { partitions: 3 }",
                 "programs.yaml:6:25: a scenario with programs must not have shards; remove"

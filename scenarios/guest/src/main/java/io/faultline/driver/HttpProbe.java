@@ -137,9 +137,7 @@ final class HttpProbe {
         authorization.ifPresent(it -> request.header("Authorization", it));
         var pending = client.sendAsync(request.build(), BodyHandlers.ofString());
         try {
-            var response = pending.get(TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
-            failure = "GET %s got status %s".formatted(address, response.statusCode());
-            return Optional.of(response);
+            return answered(address, pending.get(TIMEOUT.toNanos(), TimeUnit.NANOSECONDS));
         } catch (TimeoutException _) {
             pending.cancel(true);
             failure = "GET %s timed out".formatted(address);
@@ -152,5 +150,10 @@ final class HttpProbe {
                                     : " failed: " + e.getCause());
         }
         return Optional.empty();
+    }
+
+    private Optional<HttpResponse<String>> answered(String address, HttpResponse<String> response) {
+        failure = "GET %s got status %s".formatted(address, response.statusCode());
+        return Optional.of(response);
     }
 }

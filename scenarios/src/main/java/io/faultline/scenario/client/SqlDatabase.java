@@ -23,7 +23,7 @@ public record SqlDatabase(
                         value =
                                 "the user; a backing service accepts any, and for an image,"
                                         + " faultline stands for the user in its environment",
-                        byDefault = SqlDatabase.ANY_USER)
+                        byDefault = ANY_USER)
                 String user,
         @Setting(
                         "the user's password; default: the one in the environment of the server's"

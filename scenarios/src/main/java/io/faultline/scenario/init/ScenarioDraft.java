@@ -50,8 +50,6 @@ public abstract sealed class ScenarioDraft permits ProjectScenario, SurveyedScen
     /// @param isReplicated whether the program runs on two hosts
     record Choice(Optional<ClientDraft> client, boolean isReplicated) {}
 
-    ScenarioDraft() {}
-
     abstract String name();
 
     /// The real path of the directory of the scenario file.

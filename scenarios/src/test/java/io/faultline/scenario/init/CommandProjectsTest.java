@@ -51,7 +51,7 @@ class CommandProjectsTest {
     @Test
     void aServiceThatOtherHostsCannotReachIsWrittenWithTheRemedy() throws IOException {
         copy("node", "node");
-        project.replace("status.js", "0.0.0.0", "localhost");
+        project.replace("status.js", "'0.0.0.0'", "'localhost'");
 
         assertThat(project.init().output())
                 .contains("make app listen on 0.0.0.0", "failed:")
