@@ -34,9 +34,4 @@ public record Dependency(
     public HostPolicies.Condition awaited() {
         return condition.map(CONDITIONS::get).orElse(HostPolicies.Condition.HEALTHY);
     }
-
-    /// Whether the scenario says that the program has a health check.
-    public boolean requiresHealthCheck() {
-        return condition.isPresent() && awaited() == HostPolicies.Condition.HEALTHY;
-    }
 }

@@ -9,6 +9,7 @@ import io.faultline.toolchain.Directories;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -331,6 +332,7 @@ class SavedImagesTest {
     }
 
     @Test
+    @Tag("inputs")
     void everyChangedByteOfAnArchiveGivesAClearErrorOrTheSameImage() throws IOException {
         var whole = TestImage.tar(image.ociFiles());
         var random = new Random(1);
