@@ -43,7 +43,7 @@ services:
       - ./web/:/app/:ro,z
       - data:/data
       - /cache
-      - { type: bind, source: ../shared, target: /shared, read_only: true }
+      - { type: bind, source: ../common, target: /common, read_only: true }
     secrets: [password, { source: password, target: other }]
     configs: [{ source: settings, target: /etc/settings }]
     depends_on:

@@ -18,7 +18,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Programs reach each other under their aliases, and through forwarded local ports.
+/// Programs reach each other under their aliases, and through forwarded local ports. The programs
+/// run in a simulation, so their sleeps take virtual time.
 class AliasesTest {
 
     private static final String ROLES = "roles: { primary: { printed: promoted, until: demoted } }";

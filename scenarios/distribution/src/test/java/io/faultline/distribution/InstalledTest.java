@@ -106,10 +106,12 @@ class InstalledTest {
                 "'"
                         + home.resolve("faultline")
                         + "' run app.yaml --json --out ../out 2>/dev/null || true";
+        var stored = aotCache();
+        environment.put("FAULTLINE_JAVA_HOME", System.getProperty("java.home"));
         environment.remove("CI");
 
         var first = output(project, "sh", "-c", "umask 077; export LC_ALL=C; " + run);
-        processesAbout(aotCache()).forEach(process -> process.onExit().join());
+        processesAbout(stored).forEach(process -> process.onExit().join());
 
         try (var ready =
                 Files.find(folder.resolve("cache"), 3, (file, _) -> file.endsWith("ready"))) {

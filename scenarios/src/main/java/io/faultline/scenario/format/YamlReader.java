@@ -76,8 +76,8 @@ public final class YamlReader {
         return new YamlReader(file, text, problems, Set.of(), MOST_ALIASES).read(text);
     }
 
-    /// Reads a file of another tool, which may use aliases freely and has tags of its own. A value
-    /// with one of these tags becomes a mapping from the tag to the value.
+    /// Reads a file of another tool, which may use aliases freely and has custom tags. A value with
+    /// one of these tags becomes a mapping from the tag to the value.
     public static Optional<Yaml> readTagged(
             String file, String text, Set<String> tags, Problems problems) {
         return new YamlReader(file, text, problems, tags, MOST_REPEATED).read(text);

@@ -42,8 +42,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// Runs the first start of a container that keeps state, such as a database server, in a simulation
-/// of its own, and caches the files that a clean stop leaves. So every run begins with a set-up
+/// Runs the first start of a container that keeps state, such as a database server, in a separate
+/// simulation, and caches the files that a clean stop leaves. So every run begins with a set-up
 /// that is finished and durable, and no seed pays for it.
 ///
 /// @param settings with a pinned image

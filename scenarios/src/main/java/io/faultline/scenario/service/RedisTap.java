@@ -7,6 +7,7 @@ import io.faultline.linux.TcpCalls;
 import io.faultline.model.history.SqlTransaction;
 import io.faultline.model.history.SqlTransaction.Ending;
 import io.faultline.model.history.SqlTransaction.Statement;
+import io.faultline.model.runtime.wire.RespValues;
 
 import java.util.ArrayDeque;
 import java.util.List;

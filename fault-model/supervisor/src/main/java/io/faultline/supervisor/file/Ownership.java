@@ -1,7 +1,7 @@
 package io.faultline.supervisor.file;
 
 /// The owner, group and permission bits of a file in a container. They exist only in the
-/// simulation, because the real files belong to whoever runs Faultline.
+/// simulation, because the real files belong to the user who runs Faultline.
 public record Ownership(int owner, int group, int permissions) {
     /// `rwxr-xr-x` and `rw-r--r--`.
     public static final int EXECUTABLE = 0x1ED;

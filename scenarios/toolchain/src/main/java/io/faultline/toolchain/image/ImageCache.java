@@ -19,8 +19,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
-/// The unpacked images. An image is built in a temporary directory under a lock of its own, and
-/// then renamed, so readers need no lock and never see a part of one.
+/// The unpacked images. An image is built in a temporary directory under a per-image lock, and then
+/// renamed, so readers need no lock and never see a part of one.
 record ImageCache(Path directory) {
 
     /// The number changes with the format of the index and the rules for applying layers.

@@ -1,4 +1,4 @@
-package io.faultline.scenario.service;
+package io.faultline.model.runtime.wire;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 
 /// Splits one direction of a Redis connection into the top-level values of RESP 2 or 3, each
 /// flattened to its first strings.
-final class RespValues {
+public final class RespValues {
     private static final int LONGEST = 2000;
     private static final int MOST_WORDS = 64;
     private static final int CRLF = 2;
@@ -27,14 +27,14 @@ final class RespValues {
     private long missingBytes;
 
     /// @param type its first byte, such as `-` for an error
-    record Value(char type, List<String> words) {}
+    public record Value(char type, List<String> words) {}
 
-    RespValues(Consumer<Value> values) {
+    public RespValues(Consumer<Value> values) {
         this.values = values;
     }
 
     /// @throws IllegalArgumentException if the bytes violate the protocol
-    void add(byte[] bytes, int offset, int length) {
+    public void add(byte[] bytes, int offset, int length) {
         for (int i = offset; i < offset + length; i++) {
             if (missingBytes > 0) {
                 readBulk(bytes[i]);

@@ -1,4 +1,4 @@
-package io.faultline.scenario.service;
+package io.faultline.model.runtime.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
