@@ -90,7 +90,9 @@ final class HttpProbe {
         return send(path).map(HttpResponse::statusCode).orElse(0);
     }
 
-    /// The successful response to a request, after its redirects within this server.
+    /// The successful response to a request, after its redirects within this server. A document or
+    /// a collection may only move to the same path, as with a trailing slash: many applications
+    /// redirect every unknown path to their login page.
     Optional<Page> page(Purpose purpose, String first) throws InterruptedException {
         var path = first;
         for (int i = 0; i <= MOST_REDIRECTS; i++) {
@@ -110,13 +112,18 @@ final class HttpProbe {
             }
             var target =
                     response.flatMap(Redirect::in)
+                            .filter(it -> purpose == Purpose.HEALTH || it.keepsPath())
                             .map(Redirect::to)
                             .filter(it ->
                                     List.of(server.host(), LOCALHOST).contains("" + it.getHost()));
             if (target.isEmpty()) {
                 break;
             }
-            path = target.get().getRawPath().isEmpty() ? "/" : target.get().getRawPath();
+            path =
+                    (target.get().getRawPath().isEmpty() ? "/" : target.get().getRawPath())
+                            + (target.get().getRawQuery() == null
+                                    ? ""
+                                    : "?" + target.get().getRawQuery());
         }
         return Optional.empty();
     }

@@ -13,6 +13,7 @@ import java.net.http.HttpClient;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -142,17 +143,22 @@ public final class ServiceProbe {
                 print(new Failure(database, e.getMessage()));
             }
         }
+        var plainHosts = new HashSet<String>();
         for (var server : servers) {
+            var host = server.server().host();
+            if (server.server().usesTls() && plainHosts.contains(host)) {
+                continue; // It serves the same application without TLS.
+            }
             if (server.isUp(paths)) {
-                server.health(paths)
-                        .ifPresentOrElse(
-                                ServiceProbe::print,
-                                () -> print(new Failure(server.server().host(), server.failure())));
+                var health = server.health(paths);
+                health.ifPresent(_ -> plainHosts.add(host));
+                health.ifPresentOrElse(
+                        ServiceProbe::print, () -> print(new Failure(host, server.failure())));
                 if (!printDocuments(server)) {
                     printCollections(server, tables);
                 }
             } else {
-                print(new Failure(server.server().host(), server.failure()));
+                print(new Failure(host, server.failure()));
             }
         }
     }
@@ -204,7 +210,7 @@ public final class ServiceProbe {
                         .limit(MOST_TABLES)
                         .map(it -> it.toLowerCase(Locale.ROOT))
                         // Django begins the name of a table with that of its application.
-                        .flatMap(it -> Stream.of(it, it.substring(it.indexOf('_') + 1)))
+                        .flatMap(it -> Stream.concat(Stream.of(it), Stream.of(it.split("_", 2))))
                         .map(it -> it.endsWith("s") ? it : it + "s")
                         .filter(it -> it.matches("\\w+"))
                         .distinct()

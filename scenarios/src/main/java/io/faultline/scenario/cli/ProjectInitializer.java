@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -99,7 +100,11 @@ record ProjectInitializer(Path directory) {
                 command.getErr().flush();
                 return Outcome.NOT_WRITTEN;
             }
-            draft = new DraftSelection(new SurveyedScenario(stack.get(), progress), progress);
+            // Every trial reads the Compose file again, and would repeat its notes.
+            var printed = new HashSet<String>();
+            Consumer<String> once =
+                    line -> Optional.of(line).filter(printed::add).ifPresent(progress);
+            draft = new DraftSelection(new SurveyedScenario(stack.get(), once), once);
         } catch (IllegalArgumentException | ScenarioException e) {
             e.getMessage().lines().forEach(progress);
             progress.accept(

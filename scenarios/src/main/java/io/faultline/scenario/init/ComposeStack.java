@@ -1,6 +1,7 @@
 package io.faultline.scenario.init;
 
 import io.faultline.driver.ProbeFinding;
+import io.faultline.linux.Address;
 import io.faultline.scenario.ScenarioException;
 import io.faultline.scenario.compose.ComposePrograms;
 import io.faultline.scenario.compose.ComposeProject;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -64,6 +66,9 @@ public final class ComposeStack implements Stack {
     private final List<String> notes = new ArrayList<>();
     private final List<String> gaps = new ArrayList<>();
     private final Set<Address> addresses = new LinkedHashSet<>();
+
+    /// The command that creates the tables, by the host that runs it.
+    private final Map<String, List<String>> migrations = new TreeMap<>();
 
     private ComposeStack(ComposeSelection selection, Path folder, ComposeProject project) {
         var paths =
@@ -230,12 +235,26 @@ public final class ComposeStack implements Stack {
 
     @Override
     public Map<String, Object> settings(boolean isReplicated) {
-
-        return ScenarioDraft.map(
-                ComposePrograms.KEY,
-                excluded.isEmpty()
-                        ? files
-                        : ScenarioDraft.map("files", files, "exclude", excluded));
+        var settings =
+                ScenarioDraft.map(
+                        ComposePrograms.KEY,
+                        excluded.isEmpty()
+                                ? files
+                                : ScenarioDraft.map("files", files, "exclude", excluded));
+        migrations.forEach((host, command) ->
+                settings.put(
+                        "programs",
+                        Map.of(
+                                host,
+                                Map.of(
+                                        "before",
+                                        List.of(
+                                                Map.of(
+                                                        "command",
+                                                        command.stream()
+                                                                .map(ProgramDraft::escaped)
+                                                                .toList()))))));
+        return settings;
     }
 
     @Override
@@ -304,9 +323,37 @@ public final class ComposeStack implements Stack {
         return Duration.ofSeconds(addresses.isEmpty() ? 45 : 120);
     }
 
-    /// If no declared port has answered, the ports on which the services have listened are tried.
     @Override
     public boolean adapt(Survey survey) {
+        return survey.all(ProbeFinding.Column.class).isEmpty() && addMigration()
+                || addPorts(survey);
+    }
+
+    /// A Django project often leaves `migrate` to a separate `docker compose run`.
+    ///
+    /// @return whether it has added the step
+    boolean addMigration() {
+        if (!migrations.isEmpty() || databases().isEmpty()) {
+            return false;
+        }
+        for (var service : services) {
+            var command = service.command().orElse(List.of());
+            int end = command.indexOf("runserver");
+            if (end > 0 && command.get(end - 1).endsWith("manage.py")) {
+                migrations.put(
+                        host(service),
+                        Stream.concat(
+                                        command.stream().limit(end),
+                                        Stream.of("migrate", "--noinput"))
+                                .toList());
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// If no declared port has answered, the ports on which the services have listened are tried.
+    private boolean addPorts(Survey survey) {
         return survey.all(ProbeFinding.Page.class).isEmpty()
                 && addresses.addAll(
                         applications()
@@ -320,7 +367,8 @@ public final class ComposeStack implements Stack {
 
     @Override
     public List<String> findings() {
-        return List.of(
+        var lines = new ArrayList<String>();
+        lines.add(
                 "%s: services %s"
                         .formatted(
                                 project.files().stream()
@@ -329,6 +377,9 @@ public final class ComposeStack implements Stack {
                                 services.stream()
                                         .map(ComposeService::name)
                                         .collect(Collectors.joining(", "))));
+        migrations.forEach((host, command) ->
+                lines.add("%s: migration %s".formatted(host, String.join(" ", command))));
+        return lines;
     }
 
     @Override

@@ -76,7 +76,7 @@ public final class Survey {
         progress.accept("starting the system to look for its routes and tables");
         var survey = new Survey(stack, progress);
         for (int round = 1; round < MAX_ROUNDS && stack.adapt(survey); round++) {
-            progress.accept("starting it again with the addresses that it has used");
+            progress.accept("starting it again with corrected settings");
             survey = new Survey(stack, progress);
         }
         return survey;

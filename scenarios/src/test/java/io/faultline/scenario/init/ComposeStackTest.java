@@ -113,4 +113,19 @@ class ComposeStackTest {
                 .isEqualTo(Map.of("compose", List.of("base.yml", "admin.yml")));
         assertThat(stack.account()).contains("Basic YW5uOnNlY3JldA==");
     }
+
+    @Test
+    void djangosDevelopmentServerGetsItsMigrationOnce() throws IOException {
+        var stack =
+                stack(
+                        """
+                        db: { image: postgres }
+                        web: { build: ., command: "python src/manage.py runserver 0.0.0.0:8000" }
+                        """);
+
+        assertThat(stack.addMigration()).isTrue();
+        assertThat(stack.addMigration()).isFalse();
+        assertThat(ScenarioDraft.yaml(stack.settings(false)).replace("\"", ""))
+                .contains("web:", "command: [python, src/manage.py, migrate, --noinput]");
+    }
 }
