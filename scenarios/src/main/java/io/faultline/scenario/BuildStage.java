@@ -1,5 +1,6 @@
 package io.faultline.scenario;
 
+import io.faultline.model.RecordCopier;
 import io.faultline.scenario.client.ClientServers;
 import io.faultline.scenario.client.Clients;
 import io.faultline.scenario.client.DriverClassPath;
@@ -7,6 +8,7 @@ import io.faultline.scenario.format.Names;
 import io.faultline.scenario.format.Place;
 import io.faultline.scenario.format.Problems;
 import io.faultline.scenario.format.SettingLocations;
+import io.faultline.scenario.program.ImageDates;
 import io.faultline.scenario.program.ProgramCode;
 import io.faultline.scenario.program.ProgramLaunch;
 import io.faultline.scenario.program.ProgramSettings;
@@ -55,15 +57,28 @@ final class BuildStage {
                         System.getenv(), Stream.concat(projects, folder.stream()).toList());
     }
 
-    /// Returns the programs with the main classes of their projects.
+    /// Returns the programs with the main classes of their projects, and a start date that suits
+    /// their images.
     ///
     /// @param progress receives a message before a project is built
     /// @throws ScenarioException if something cannot be built or started
     Programs build(Programs given, Optional<Clients> clients, Consumer<String> progress) {
         buildProjects(given, progress);
-        var programs = given.withMainClasses();
-        programs.programs().forEach(this::checkMainClass);
+        var completed = given.withMainClasses();
+        completed.programs().forEach(this::checkMainClass);
+        completed.code().stream()
+                .flatMap(ProgramCode::allVersions)
+                .forEach(it ->
+                        it.fetchImage()
+                                .ifPresent(mistake -> problems.add(imagePlace(it), mistake)));
         failOnProblems();
+        var programs =
+                RecordCopier.in(
+                        completed,
+                        "startDate",
+                        completed
+                                .startDate()
+                                .or(() -> ImageDates.startDate(completed.code().stream())));
         var shared = programs.libraries();
         if (resolve(() -> Libraries.of(shared).stream(), places.of("programs.libraries"))) {
             for (var code : programs.code()) {
@@ -113,7 +128,7 @@ final class BuildStage {
     }
 
     private void buildCode(ProgramCode code) {
-        var path = "programs." + code.name() + code.version().map(".versions."::concat).orElse("");
+        var path = path(code);
         var libraries = first(LIBRARY_KEYS.stream().map(key -> path + "." + key));
         if (resolve(() -> code.libraries().stream(), libraries)) {
             first(CODE_KEYS.stream().map(key -> path + "." + key))
@@ -122,11 +137,18 @@ final class BuildStage {
     }
 
     private void prepareImage(ProgramCode code, Programs programs) {
-        var path = "programs." + code.name() + code.version().map(".versions."::concat).orElse("");
         code.imageMistake(
                         programs.hosts(code.name()),
                         programs.startDate().map(StartDateSetting::instant))
-                .ifPresent(it -> problems.add(places.near(path + ".image.name"), it));
+                .ifPresent(it -> problems.add(imagePlace(code), it));
+    }
+
+    private Place imagePlace(ProgramCode code) {
+        return places.near(path(code) + ".image.name");
+    }
+
+    private static String path(ProgramCode code) {
+        return "programs." + code.name() + code.version().map(".versions."::concat).orElse("");
     }
 
     private void checkAgents(ProgramCode code, ProgramLaunch launch) {

@@ -68,7 +68,8 @@ public record Programs(
                 Optional<List<String>> jvmOptions,
         @Setting(
                         "what the clocks of all hosts show when the run begins, as in 2027-01-31 or"
-                                + " 2027-01-31T23:59:00Z; default: 2026-01-01")
+                            + " 2027-01-31T23:59:00Z; default: 2026-01-01, or the month after the"
+                            + " newest image was built")
                 Optional<StartDateSetting> startDate,
         @Setting(
                         "what a power failure may do to unsynced changes: linux allows what ext4 or"

@@ -96,18 +96,27 @@ public final class ImageProgram {
                                 : Stream.of(it));
     }
 
+    /// Fetches an image, and returns why it cannot be fetched or cannot run here.
+    static Optional<String> fetch(ImageSettings image) {
+        try {
+            var obstacle = ServerChooser.obstacle().map("an image cannot run here: "::concat);
+            if (obstacle.isEmpty()) {
+                ImageLookup.find(image);
+            }
+            return obstacle;
+        } catch (IllegalArgumentException e) {
+            return Optional.of(e.getMessage());
+        }
+    }
+
     /// Why the container cannot start; empty if it can. Prepares its first start.
     static Optional<String> mistake(
             ProgramSettings settings, List<String> hosts, Optional<Instant> startDate) {
         try {
-            return ServerChooser.obstacle()
-                    .map("an image cannot run here: "::concat)
-                    .or(() -> {
-                        var program = new ImageProgram(settings);
-                        program.requireExecutable(program.freshLaunch(hosts.getFirst()).first());
-                        hosts.forEach(it -> program.launch(it, startDate));
-                        return Optional.empty();
-                    });
+            var program = new ImageProgram(settings);
+            program.requireExecutable(program.freshLaunch(hosts.getFirst()).first());
+            hosts.forEach(it -> program.launch(it, startDate));
+            return Optional.empty();
         } catch (IllegalArgumentException e) {
             return Optional.of(e.getMessage());
         }

@@ -99,8 +99,12 @@ public record ProgramCode(
                         .or(() -> Libraries.of(shared.libraries(settings)));
     }
 
-    /// Why its container cannot start on some hosts. Fetches its image, and prepares its first
-    /// start.
+    /// Fetches its image, if it has one, and returns why that is not possible.
+    public Optional<String> fetchImage() {
+        return settings.image().flatMap(ImageProgram::fetch);
+    }
+
+    /// Why its container cannot start on some hosts. Prepares its first start.
     public Optional<String> imageMistake(List<String> hosts, Optional<Instant> startDate) {
         return settings.image().flatMap(_ -> ImageProgram.mistake(settings, hosts, startDate));
     }

@@ -19,7 +19,7 @@ public record StartDateSetting(
     /// The timestamps of files are stored shifted by the start date, and must stay representable.
     private static final int FIRST_YEAR = 2000;
 
-    private static final int LAST_YEAR = 2079;
+    static final int LAST_YEAR = 2079;
 
     public StartDateSetting {
         var date = parse(text);

@@ -84,6 +84,17 @@ class ImageProgramsTest {
                         "ls: cannot access '/usr/share': No such file or directory");
     }
 
+    @ParameterizedTest
+    @CsvSource({"2025-03-01T00:00:00Z, 2026-01-01", "2027-05-20T12:00:00Z, 2027-06-01"})
+    void theClocksBeginAfterTheImageWasBuilt(String built, String date) throws IOException {
+        writeShell("app.tar", new TestLayer().directory("app").modified(built));
+
+        assertThat(
+                        scenario("app: { image: app.tar, command: [\"printf '%(%F)T\\\\n'\"] }", "")
+                                .output())
+                .containsExactly(date);
+    }
+
     @Test
     void theScenarioOverridesTheImage() throws IOException {
         assertThat(

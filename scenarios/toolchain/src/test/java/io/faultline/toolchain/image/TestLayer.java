@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -85,6 +86,12 @@ public final class TestLayer {
     /// Sets the owner of the last entry, which is otherwise root.
     public TestLayer owner(int uid, int gid) {
         items.getLast().header().setIds(uid, gid);
+        return this;
+    }
+
+    /// Sets the time of the last entry.
+    public TestLayer modified(String instant) {
+        items.getLast().header().setModTime(FileTime.from(Instant.parse(instant)));
         return this;
     }
 
