@@ -228,6 +228,9 @@ public final class ImageProgram {
     private Map<String, String> environment(String host, ContainerUser user) {
         var environment = new HashMap<>(CommandProgram.DEFAULTS);
         environment.remove("LANG");
+        // Python does not sync its bytecode, and never starts again if a power failure truncates
+        // it.
+        environment.put("PYTHONDONTWRITEBYTECODE", "1");
         environment.putAll(Map.of("PATH", PATH, "HOME", user.home(), "HOSTNAME", host));
         environment.putAll(config.environment());
         settings.environment().forEach((name, value) -> environment.put(name, value.text()));

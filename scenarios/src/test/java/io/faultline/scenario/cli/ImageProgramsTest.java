@@ -74,13 +74,15 @@ class ImageProgramsTest {
                 .workingDirectory("/srv")
                 .environment("GREETING=hello", "PATH=/bin")
                 .entrypoint("sh", "-c")
-                .command("id; echo $GREETING $HOME $PWD $HOSTNAME; ls /usr/share 2>&1")
+                .command(
+                        "id; echo $GREETING $HOME $PWD $HOSTNAME $PYTHONDONTWRITEBYTECODE; ls"
+                                + " /usr/share 2>&1")
                 .writeArchive(directory.resolve("app.tar"));
 
         assertThat(scenario("app: { image: app.tar }", "").output())
                 .containsExactly(
                         "uid=70(app) gid=71(app) groups=71(app),50(staff)",
-                        "hello /home/app /srv app",
+                        "hello /home/app /srv app 1",
                         "ls: cannot access '/usr/share': No such file or directory");
     }
 
