@@ -1,6 +1,6 @@
 package io.faultline.supervisor;
 
-import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.arch.Abi;
 
 import java.util.List;
 import java.util.Map;

@@ -10,7 +10,7 @@ import static io.faultline.linux.abi.Support.refused;
 
 import io.faultline.linux.abi.Feature;
 import io.faultline.linux.abi.Support;
-import io.faultline.supervisor.amd64.SystemCall;
+import io.faultline.supervisor.arch.SystemCall;
 
 import java.util.Comparator;
 import java.util.EnumMap;

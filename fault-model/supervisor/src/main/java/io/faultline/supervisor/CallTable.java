@@ -5,7 +5,7 @@ import io.faultline.linux.Errno;
 import io.faultline.linux.ErrnoException;
 import io.faultline.linux.Invariants;
 import io.faultline.linux.abi.Flag;
-import io.faultline.supervisor.amd64.SystemCall;
+import io.faultline.supervisor.arch.SystemCall;
 import io.faultline.supervisor.file.Capabilities;
 import io.faultline.supervisor.ptrace.RealSystem;
 

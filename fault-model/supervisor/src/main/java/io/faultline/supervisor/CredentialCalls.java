@@ -4,7 +4,7 @@ import io.faultline.linux.Errno;
 import io.faultline.linux.ErrnoException;
 import io.faultline.linux.abi.Facility;
 import io.faultline.linux.abi.PrctlOption;
-import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.arch.Abi;
 import io.faultline.supervisor.file.Capabilities;
 import io.faultline.supervisor.file.Credentials;
 import io.faultline.supervisor.file.Credentials.Ids;

@@ -4,7 +4,7 @@ import io.faultline.linux.Errno;
 import io.faultline.linux.ErrnoException;
 import io.faultline.linux.OpenFlags;
 import io.faultline.linux.abi.FcntlCommand;
-import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.arch.Abi;
 import io.faultline.supervisor.file.EventCounter;
 import io.faultline.supervisor.file.InetSocket;
 import io.faultline.supervisor.file.OpenFileDescription;

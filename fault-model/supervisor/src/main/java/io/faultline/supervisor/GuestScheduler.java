@@ -2,7 +2,8 @@ package io.faultline.supervisor;
 
 import io.faultline.linux.Errno;
 import io.faultline.linux.abi.Facility;
-import io.faultline.supervisor.amd64.SystemCall;
+import io.faultline.supervisor.arch.InstructionSet.Trap;
+import io.faultline.supervisor.arch.SystemCall;
 import io.faultline.supervisor.ptrace.ProcessorAffinity;
 import io.faultline.supervisor.ptrace.PtraceStop;
 
@@ -201,16 +202,20 @@ final class GuestScheduler {
                 if (!attempt(begin(thread))) {
                     return OptionalLong.empty();
                 }
-            } else if (stop.signal() == SignalDelivery.SIGSEGV
-                    && thread.tracee.emulateTimestampRead(kernel.clock().monotonic())) {
-                kernel.clock().advance(TIMESTAMP_NANOS);
-                kernel.segfaults().restore(thread);
-            } else if (stop.signal() == SignalDelivery.SIGSEGV && thread.tracee.emulateCpuid()) {
-                kernel.segfaults().restore(thread);
-                continue;
             } else {
-                signal = kernel.signals().arrived(thread, stop.signal());
-                continue;
+                var trap =
+                        stop.signal() == SignalDelivery.SIGSEGV
+                                ? thread.tracee.emulateTrapped(kernel.clock().monotonic())
+                                : Trap.NONE;
+                if (trap == Trap.NONE) {
+                    signal = kernel.signals().arrived(thread, stop.signal());
+                    continue;
+                }
+                kernel.segfaults().restore(thread);
+                if (trap == Trap.IDENTIFICATION) {
+                    continue;
+                }
+                kernel.clock().advance(TIMESTAMP_NANOS);
             }
             if (Long.remainderUnsigned(kernel.host().schedulingRandom(), PREEMPT_EVERY) == 0) {
                 return OptionalLong.of(0);

@@ -5,7 +5,7 @@ import io.faultline.linux.ErrnoException;
 import io.faultline.linux.OpenFlags;
 import io.faultline.linux.abi.AddressFamily;
 import io.faultline.linux.abi.Ioctl;
-import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.arch.Abi;
 import io.faultline.supervisor.file.GuestSocket;
 import io.faultline.supervisor.file.InetSocket;
 import io.faultline.supervisor.file.NetworkInterface;

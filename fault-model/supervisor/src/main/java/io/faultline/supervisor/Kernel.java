@@ -5,7 +5,7 @@ import io.faultline.linux.Invariants;
 import io.faultline.linux.abi.Feature;
 import io.faultline.linux.abi.FeatureTable;
 import io.faultline.linux.abi.Flag;
-import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.arch.Abi;
 import io.faultline.supervisor.file.GuestFileSystem;
 import io.faultline.supervisor.file.HostFiles;
 import io.faultline.supervisor.file.MountTable;

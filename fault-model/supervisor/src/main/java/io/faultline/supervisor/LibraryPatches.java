@@ -1,8 +1,7 @@
 package io.faultline.supervisor;
 
 import io.faultline.linux.abi.Flag;
-import io.faultline.supervisor.amd64.Abi;
-import io.faultline.supervisor.amd64.Instructions;
+import io.faultline.supervisor.arch.Abi;
 import io.faultline.supervisor.file.ElfFile;
 import io.faultline.supervisor.file.FileNode;
 import io.faultline.supervisor.file.MountTable.Mount;
@@ -16,7 +15,7 @@ import java.util.Map;
 /// Changes two functions of system libraries in a guest's memory, while the dynamic linker maps
 /// them. Both would otherwise act without a system call, out of the supervisor's sight.
 final class LibraryPatches {
-    /// `std::random_device::_M_getval()`. It executes `rdseed`, which cannot be trapped.
+    /// `std::random_device::_M_getval()`. It may ask the processor, which cannot be trapped.
     private static final String RANDOM_DEVICE = "_ZNSt13random_device9_M_getvalEv";
 
     /// Its calls are counted, so that a thread that polls under a mutex lets others run.
@@ -39,7 +38,7 @@ final class LibraryPatches {
             for (var symbol : new ElfFile(file::readAt).symbols(RANDOM_DEVICE)) {
                 long at = symbol.offset() - mapping.offset();
                 if (at >= 0 && at < mapping.length()) {
-                    tracee.patch(address + at, Instructions.randomFunction());
+                    tracee.patch(address + at, Abi.INSTRUCTIONS.randomFunction());
                 }
             }
         } else if (isFirstSegment(mapping)

@@ -3,7 +3,7 @@ package io.faultline.supervisor;
 import io.faultline.linux.Errno;
 import io.faultline.linux.ErrnoException;
 import io.faultline.linux.abi.FcntlCommand;
-import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.arch.Abi;
 import io.faultline.supervisor.file.FileNode;
 import io.faultline.supervisor.file.OpenFile;
 

@@ -2,7 +2,7 @@ package io.faultline.supervisor;
 
 import io.faultline.linux.Errno;
 import io.faultline.linux.ErrnoException;
-import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.arch.Abi;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -33,7 +33,13 @@ record MachineCalls(Kernel kernel) {
 
     long uname(InterceptedCall call) {
         var fields =
-                List.of("Linux", kernel.host().name(), RELEASE, "#1 SMP", Abi.MACHINE, "(none)");
+                List.of(
+                        "Linux",
+                        kernel.host().name(),
+                        RELEASE,
+                        "#1 SMP",
+                        Abi.ARCHITECTURE.names().machine(),
+                        "(none)");
         var names = Abi.struct(fields.size() * UTSNAME_FIELD);
         for (int i = 0; i < fields.size(); i++) {
             names.put(i * UTSNAME_FIELD, fields.get(i).getBytes(StandardCharsets.UTF_8));

@@ -7,7 +7,7 @@ import io.faultline.linux.UdpCalls;
 import io.faultline.linux.abi.Facility;
 import io.faultline.linux.abi.Flag;
 import io.faultline.linux.abi.SocketOption;
-import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.arch.Abi;
 import io.faultline.supervisor.file.GuestSocket;
 import io.faultline.supervisor.file.InetSocket;
 import io.faultline.supervisor.file.NetlinkSocket;

@@ -4,7 +4,7 @@ import io.faultline.linux.Errno;
 import io.faultline.linux.ErrnoException;
 import io.faultline.linux.OpenFlags;
 import io.faultline.linux.abi.Flag;
-import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.arch.Abi;
 import io.faultline.supervisor.file.DescriptorTable;
 import io.faultline.supervisor.file.Epoll;
 import io.faultline.supervisor.file.OpenFileDescription;

@@ -1,6 +1,6 @@
 package io.faultline.supervisor;
 
-import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.arch.Abi;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -79,7 +79,7 @@ public record NativeCommand(
 
     /// All variables as `NAME=value`, with the defaults of a container.
     List<String> variables() {
-        var all = new TreeMap<>(Abi.ENVIRONMENT);
+        var all = new TreeMap<>(Abi.ARCHITECTURE.environment());
         all.putAll(Map.of("PATH", SYSTEM_PATH, "HOME", "/", "TZ", "UTC"));
         all.putAll(environment);
         return all.entrySet().stream().map(it -> it.getKey() + "=" + it.getValue()).toList();

@@ -1,10 +1,10 @@
 package io.faultline.supervisor;
 
-import io.faultline.supervisor.amd64.Abi;
-import io.faultline.supervisor.amd64.SystemCall;
+import io.faultline.supervisor.arch.Abi;
+import io.faultline.supervisor.arch.SystemCall;
 import io.faultline.supervisor.ptrace.SharedPages;
 
-/// Keeps a guest's `SIGSEGV` handler safe from the traps of `rdtsc` and `cpuid`. Such a trap is a
+/// Keeps a guest's `SIGSEGV` handler safe from the traps of emulated instructions. Such a trap is a
 /// `SIGSEGV`, and if the signal is blocked, Linux unblocks it and resets the handler before the
 /// supervisor can intervene (`force_sig_info_to_task`).
 record SegfaultHandlers(Kernel kernel) {

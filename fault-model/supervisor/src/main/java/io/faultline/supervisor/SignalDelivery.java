@@ -1,7 +1,7 @@
 package io.faultline.supervisor;
 
 import io.faultline.linux.abi.Facility;
-import io.faultline.supervisor.amd64.SystemCall;
+import io.faultline.supervisor.arch.SystemCall;
 import io.faultline.supervisor.ptrace.SharedPages;
 import io.faultline.supervisor.ptrace.Tracee;
 

@@ -1,6 +1,6 @@
 package io.faultline.supervisor;
 
-import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.arch.Abi;
 import io.faultline.supervisor.ptrace.GuestLauncher;
 import io.faultline.supervisor.ptrace.Tracee;
 

@@ -4,7 +4,7 @@ import io.faultline.linux.Address;
 import io.faultline.linux.Errno;
 import io.faultline.linux.ErrnoException;
 import io.faultline.linux.abi.AddressFamily;
-import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.arch.Abi;
 import io.faultline.supervisor.file.InetSocket;
 import io.faultline.supervisor.ptrace.GuestText;
 

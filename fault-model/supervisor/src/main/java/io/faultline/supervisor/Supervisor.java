@@ -1,18 +1,20 @@
 package io.faultline.supervisor;
 
 import io.faultline.linux.ErrnoException;
-import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.arch.Abi;
+import io.faultline.supervisor.arch.Architecture;
 import io.faultline.supervisor.file.HostFiles;
 import io.faultline.supervisor.ptrace.GuestLauncher;
 import io.faultline.supervisor.ptrace.ProcessorAffinity;
 import io.faultline.supervisor.ptrace.RealSystem;
-import io.faultline.supervisor.ptrace.SharedPages;
+import io.faultline.supervisor.ptrace.SelfTest;
 import io.faultline.supervisor.ptrace.Watchdog;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
 
 /// Runs a simulated host's unmodified Linux processes under `ptrace`, in virtual time. It starts
 /// the first process and serves all system calls from a simulated kernel. An instance lasts for one
@@ -62,15 +64,16 @@ public final class Supervisor {
     public static Optional<String> obstacle() {
         if (!Abi.isNative()) {
             return Optional.of(
-                    "native programs need Linux on x86-64, but this is %s on %s"
+                    "native programs need Linux on %s, but this is %s on %s"
                             .formatted(
-                                    System.getProperty("os.name"), System.getProperty("os.arch")));
+                                    Architecture.all().stream()
+                                            .map(it -> it.names().display())
+                                            .collect(Collectors.joining(" or ")),
+                                    System.getProperty("os.name"),
+                                    System.getProperty("os.arch")));
         }
-        try (var real = new RealSystem();
-                var shared = new SharedPages(real)) {
-            var tracee = new GuestLauncher(real, shared, () -> 0).spawn(CallTable.HARMLESS);
-            tracee.kill();
-            tracee.reap();
+        try {
+            SelfTest.run(CallTable.HARMLESS);
             return Optional.empty();
         } catch (GuestLauncher.DeniedException e) {
             return Optional.of(e.getMessage());

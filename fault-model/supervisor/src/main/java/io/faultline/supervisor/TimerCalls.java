@@ -4,7 +4,7 @@ import io.faultline.linux.Errno;
 import io.faultline.linux.ErrnoException;
 import io.faultline.linux.abi.Flag;
 import io.faultline.supervisor.GuestClock.Deadline;
-import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.arch.Abi;
 
 import java.util.List;
 import java.util.Optional;

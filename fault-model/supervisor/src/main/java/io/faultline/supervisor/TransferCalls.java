@@ -5,7 +5,7 @@ import io.faultline.linux.ErrnoException;
 import io.faultline.linux.OpenFlags;
 import io.faultline.linux.abi.Flag;
 import io.faultline.linux.abi.Resource;
-import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.arch.Abi;
 import io.faultline.supervisor.file.Device;
 import io.faultline.supervisor.file.GuestSocket;
 import io.faultline.supervisor.file.InetSocket;

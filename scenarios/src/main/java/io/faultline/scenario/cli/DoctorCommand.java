@@ -4,6 +4,7 @@ import io.faultline.kernel.Simulation;
 import io.faultline.scenario.program.ServerFinder;
 import io.faultline.scenario.service.ServiceKind;
 import io.faultline.supervisor.Supervisor;
+import io.faultline.supervisor.arch.Abi;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -48,7 +49,11 @@ final class DoctorCommand implements Callable<Integer> {
                                 .map(why -> "unavailable: " + why)
                                 .orElse(
                                         "available: ptrace and seccomp work, and address"
-                                                + " randomisation can be switched off"));
+                                                + " randomisation can be switched off"
+                                                + (Abi.ARCHITECTURE.isExperimental()
+                                                        ? "; experimental on "
+                                                                + Abi.ARCHITECTURE.names().display()
+                                                        : "")));
         for (var service : ServiceKind.values()) {
             service.nativeServer()
                     .ifPresent(server ->

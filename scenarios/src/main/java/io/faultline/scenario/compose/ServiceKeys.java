@@ -7,6 +7,8 @@ import io.faultline.scenario.format.Yaml.Entry;
 import io.faultline.scenario.format.Yaml.Mapping;
 import io.faultline.scenario.format.Yaml.Scalar;
 import io.faultline.scenario.format.Yaml.Sequence;
+import io.faultline.supervisor.arch.Abi;
+import io.faultline.supervisor.arch.Architecture;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +17,8 @@ import java.util.stream.Stream;
 /// Classifies the keys of a Compose service: applied, without effect on a simulated run, or
 /// unsupported.
 final class ServiceKeys {
+
+    private static final Architecture.Names MACHINE = Abi.ARCHITECTURE.names();
 
     private static final List<String> APPLIED =
             words(
@@ -93,11 +97,12 @@ final class ServiceKeys {
                             "runc"),
                     refused(
                             "platform",
-                            "images run as linux/amd64",
+                            "images run as linux/" + MACHINE.image(),
                             "linux",
-                            "linux/amd64",
-                            "linux/x86_64",
-                            "amd64"));
+                            "linux/" + MACHINE.image(),
+                            "linux/" + MACHINE.image() + "/" + MACHINE.variant(),
+                            "linux/" + MACHINE.machine(),
+                            MACHINE.image()));
 
     private ServiceKeys() {}
 

@@ -16,7 +16,8 @@ import io.faultline.linux.ErrnoException;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The flags of system calls, with their values on x86-64.
+/// The flags of system calls, with their generic values. A processor may permute those from
+/// `O_DIRECT` to `O_NOFOLLOW`.
 public enum Flag implements Feature {
     O_WRONLY(Group.OPEN, 1),
     O_RDWR(Group.OPEN, 2),

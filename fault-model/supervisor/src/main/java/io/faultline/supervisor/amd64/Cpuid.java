@@ -1,5 +1,7 @@
 package io.faultline.supervisor.amd64;
 
+import io.faultline.supervisor.arch.Abi;
+
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Set;
@@ -8,15 +10,15 @@ import java.util.stream.IntStream;
 /// The processor that guests see where `cpuid` can be trapped: x86-64-v3 with AES, and without
 /// `rdrand`, `rdseed`, TSX and AVX-512. The leaves are those of `CPUID` in volume 2A of Intel's
 /// Software Developer's Manual.
-public final class Cpuid {
+final class Cpuid {
 
-    public static final String NAME = "x86-64-v3";
+    static final String NAME = "x86-64-v3";
 
     /// The features in `edx` of leaf 1, which Linux also passes as `AT_HWCAP`.
-    public static final int BASIC_FEATURES = bits(0, 4, 8, 15, 19, 23, 24, 25, 26);
+    static final int BASIC_FEATURES = bits(0, 4, 8, 15, 19, 23, 24, 25, 26);
 
     /// The flags in `/proc/cpuinfo` without which the real processor cannot stand for this one.
-    public static final Set<String> REQUIRED_FLAGS =
+    static final Set<String> REQUIRED_FLAGS =
             Set.of(
                     "pni",
                     "pclmulqdq",
@@ -52,7 +54,7 @@ public final class Cpuid {
     private static final int BRAND_LENGTH = 48;
 
     /// The four registers that the instruction sets.
-    public record Result(int eax, int ebx, int ecx, int edx) {
+    record Result(int eax, int ebx, int ecx, int edx) {
 
         private static final Result NONE = new Result(0, 0, 0, 0);
     }
@@ -63,7 +65,7 @@ public final class Cpuid {
         return IntStream.of(positions).map(it -> 1 << it).sum();
     }
 
-    public static Result of(int leaf, int subleaf) {
+    static Result of(int leaf, int subleaf) {
         return switch (leaf) {
             case 0 -> new Result(0xD, 0x756E_6547, 0x6C65_746E, 0x4965_6E69); // GenuineIntel
             case 1 -> new Result(0x5_06E3, 0x1_0800, FEATURES, BASIC_FEATURES);

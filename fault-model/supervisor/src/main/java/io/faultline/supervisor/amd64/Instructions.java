@@ -1,11 +1,18 @@
 package io.faultline.supervisor.amd64;
 
+import io.faultline.supervisor.arch.Abi;
+import io.faultline.supervisor.arch.InstructionSet;
+import io.faultline.supervisor.arch.StoppedThread;
+import io.faultline.supervisor.arch.Vdso;
+
 import java.util.Arrays;
-import java.util.HexFormat;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.stream.LongStream;
 
 /// Recognises the x86-64 instructions that the supervisor must handle (`syscall`, `rdtsc`,
 /// `rdtscp`, `cpuid`), and assembles the small pieces of machine code that it writes into guests.
-public final class Instructions {
+final class Instructions implements InstructionSet {
     /// The length of `syscall`.
     static final int SYSCALL_LENGTH = 2;
 
@@ -13,20 +20,20 @@ public final class Instructions {
     static final int CPUID_LENGTH = 2;
 
     /// The length of the longest instruction.
-    public static final int LONGEST = 15;
+    static final int LONGEST = 15;
 
-    /// The size of the code of [#countingJump].
-    public static final int COUNTING_JUMP_SIZE = 32;
+    private static final int COUNTING_JUMP_SIZE = 32;
+
+    /// The words of `struct user_fpregs_struct` without its padding.
+    private static final int FLOATING_POINT_WORDS = 52;
 
     private static final byte[] SYSCALL = {0x0F, 0x05};
     private static final byte[] CPUID = {0x0F, (byte) 0xA2};
     private static final byte[] RDTSC = {0x0F, 0x31};
     private static final byte[] RDTSCP = {0x0F, 0x01, (byte) 0xF9};
 
-    private Instructions() {}
-
-    /// The offset of the first system call instruction in some code; -1 if there is none.
-    public static int findSystemCall(byte[] code) {
+    @Override
+    public int findSystemCall(byte[] code) {
         for (int i = 0; i + SYSCALL_LENGTH <= code.length; i++) {
             if (startsWith(code, i, SYSCALL)) {
                 return i;
@@ -35,25 +42,55 @@ public final class Instructions {
         return -1;
     }
 
-    /// The length of the first instruction if it reads the time stamp counter; else 0.
-    public static int timestampReadLength(byte[] code) {
-        if (startsWith(code, 0, RDTSCP)) {
-            return RDTSCP_LENGTH;
-        }
-        return startsWith(code, 0, RDTSC) ? RDTSC.length : 0;
-    }
-
-    public static boolean isCpuid(byte[] code) {
-        return startsWith(code, 0, CPUID);
-    }
-
     private static boolean startsWith(byte[] code, int at, byte[] prefix) {
         return Arrays.equals(code, at, at + prefix.length, prefix, 0, prefix.length);
     }
 
-    /// A function that returns 32 bits from `getrandom`.
-    public static byte[] randomFunction() {
-        return assemble(
+    @Override
+    public Trap emulate(StoppedThread thread, long counter) {
+        var registers = Amd64Registers.of(thread);
+        var code = thread.read(registers.instructionPointer(), LONGEST);
+        if (startsWith(code, 0, CPUID)) {
+            registers.afterCpuid().writeTo(thread);
+            return Trap.IDENTIFICATION;
+        }
+        for (var read : List.of(RDTSC, RDTSCP)) {
+            if (startsWith(code, 0, read)) {
+                registers.afterTimestampRead(counter, read.length).writeTo(thread);
+                return Trap.COUNTER;
+            }
+        }
+        return Trap.NONE;
+    }
+
+    @Override
+    public long[] step(StoppedThread thread, BooleanSupplier singleStep) {
+        var before = Amd64Registers.of(thread);
+        var code = thread.read(before.instructionPointer(), LONGEST);
+        if (startsWith(code, 0, SYSCALL) || !singleStep.getAsBoolean()) {
+            return new long[0];
+        }
+        var after = Amd64Registers.of(thread);
+        return LongStream.concat(
+                        LongStream.concat(
+                                after.words(),
+                                LongStream.of(
+                                        thread.readRegisterSet(
+                                                StoppedThread.FLOATING_POINT,
+                                                FLOATING_POINT_WORDS))),
+                        MemoryOperand.address(code, before, after.instructionPointer()).stream()
+                                .map(it -> Abi.struct(thread.read(it, Long.BYTES)).getLong()))
+                .toArray();
+    }
+
+    @Override
+    public Vdso vdso() {
+        return ClockCode.vdso();
+    }
+
+    @Override
+    public byte[] randomFunction() {
+        return InstructionSet.assemble(
                 """
                 50              push rax
                 4889e7          mov rdi, rsp
@@ -66,31 +103,28 @@ public final class Instructions {
                 """);
     }
 
-    /// Code that counts down a budget, makes the call [SystemCall#CLOCK_SPIN] when that is used up,
-    /// and jumps to a function with the arguments unchanged.
-    ///
-    /// @param address where the code will be
-    public static byte[] countingJump(long address, long budget, long function) {
+    @Override
+    public byte[] countingJump(int distance) {
         var code =
-                assemble(
+                InstructionSet.assemble(
 """
 48ff0d00000000  dec qword [budget]
 7907            jns .jump
 b8e8030000      mov eax, CLOCK_SPIN
 0f05            syscall
-ff2500000000    .jump: jmp [the word that follows]
+ff2502000000    .jump: jmp [the last word]
 """);
-        return Abi.struct(COUNTING_JUMP_SIZE)
-                .put(code)
-                .putLong(function)
-                .putInt(3, (int) (budget - address - 7))
-                .array();
+        return Abi.struct(COUNTING_JUMP_SIZE).put(code).putInt(3, distance - 7).array();
     }
 
-    /// The bytes of a listing whose lines begin with hexadecimal code.
-    static byte[] assemble(String listing) {
-        var hex = new StringBuilder();
-        listing.lines().forEach(line -> hex.append(line, 0, line.indexOf(' ')));
-        return HexFormat.of().parseHex(hex);
+    @Override
+    public byte[] selfTest() {
+        return InstructionSet.assemble(
+                """
+                0f31            rdtsc
+                89c7            mov edi, eax
+                b8e8030000      mov eax, CLOCK_SPIN
+                0f05            syscall
+                """);
     }
 }

@@ -1,5 +1,7 @@
 package io.faultline.supervisor.amd64;
 
+import io.faultline.supervisor.arch.Abi;
+
 import java.nio.ByteBuffer;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -7,7 +9,7 @@ import java.util.Set;
 /// Finds the memory that an arithmetic instruction changes in place, such as `add [rbp - 8], 256`.
 /// This is the only way in which a loop can count without a change to a register. The encoding is
 /// in chapter 2 of volume 2 of Intel's Software Developer's Manual.
-public final class MemoryOperand {
+final class MemoryOperand {
     private static final int FS = 0x64;
     private static final Set<Integer> PREFIXES =
             Set.of(0x26, 0x2E, 0x36, 0x3E, FS, 0x66, 0xF0, 0xF2, 0xF3);
@@ -36,7 +38,7 @@ public final class MemoryOperand {
     ///
     /// @param code [Instructions#LONGEST] bytes that begin with the instruction
     /// @param next the address of the following instruction
-    public static OptionalLong address(byte[] code, Registers before, long next) {
+    static OptionalLong address(byte[] code, Amd64Registers before, long next) {
         var bytes = Abi.struct(code);
         long segment = 0;
         int opcode = Byte.toUnsignedInt(bytes.get());
@@ -54,7 +56,7 @@ public final class MemoryOperand {
     }
 
     private static long offset(
-            ByteBuffer bytes, int modRm, int rex, Registers registers, long next) {
+            ByteBuffer bytes, int modRm, int rex, Amd64Registers registers, long next) {
         int mode = modRm >> 6;
         int base = modRm & 7;
         long offset = 0;

@@ -2,7 +2,7 @@ package io.faultline.supervisor.file;
 
 import io.faultline.linux.Errno;
 import io.faultline.linux.ErrnoException;
-import io.faultline.supervisor.amd64.SystemCall;
+import io.faultline.supervisor.arch.SystemCall;
 import io.faultline.supervisor.ptrace.GuestLauncher;
 import io.faultline.supervisor.ptrace.RealSystem;
 

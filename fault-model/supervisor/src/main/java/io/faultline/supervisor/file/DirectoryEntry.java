@@ -1,6 +1,6 @@
 package io.faultline.supervisor.file;
 
-import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.arch.Abi;
 import io.faultline.supervisor.ptrace.GuestText;
 
 import java.nio.ByteBuffer;

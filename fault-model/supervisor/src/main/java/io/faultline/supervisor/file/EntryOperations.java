@@ -5,7 +5,7 @@ import io.faultline.linux.ErrnoException;
 import io.faultline.linux.FileOperations;
 import io.faultline.linux.HostFileSystem;
 import io.faultline.linux.abi.Flag;
-import io.faultline.supervisor.amd64.SystemCall;
+import io.faultline.supervisor.arch.SystemCall;
 import io.faultline.supervisor.file.MountTable.Location;
 import io.faultline.supervisor.file.MountTable.Mount;
 import io.faultline.supervisor.ptrace.RealSystem;

@@ -3,7 +3,7 @@ package io.faultline.supervisor.file;
 import io.faultline.linux.Errno;
 import io.faultline.linux.ErrnoException;
 import io.faultline.linux.OpenFlags;
-import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.arch.Abi;
 
 /// A simulated `eventfd(2)` for native guests: a 64-bit counter that is readable while non-zero. It
 /// also serves as the expiration counter of a `timerfd`.

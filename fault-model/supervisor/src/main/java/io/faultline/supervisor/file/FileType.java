@@ -1,7 +1,7 @@
 package io.faultline.supervisor.file;
 
 import io.faultline.linux.HostFileSystem;
-import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.arch.Abi;
 import io.faultline.supervisor.ptrace.GuestLauncher;
 
 /// The type bits of a file's mode (`inode(7)`).

@@ -2,7 +2,7 @@ package io.faultline.supervisor.file;
 
 import io.faultline.linux.HostFileSystem;
 import io.faultline.linux.OpenFlags;
-import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.arch.Abi;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

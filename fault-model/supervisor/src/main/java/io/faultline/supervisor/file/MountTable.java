@@ -4,8 +4,8 @@ import io.faultline.linux.Errno;
 import io.faultline.linux.ErrnoException;
 import io.faultline.linux.HostFileSystem;
 import io.faultline.linux.abi.Flag;
-import io.faultline.supervisor.amd64.Abi;
-import io.faultline.supervisor.amd64.SystemCall;
+import io.faultline.supervisor.arch.Abi;
+import io.faultline.supervisor.arch.SystemCall;
 import io.faultline.supervisor.ptrace.RealSystem;
 
 import java.nio.file.Path;

@@ -5,8 +5,8 @@ import io.faultline.linux.Errno;
 import io.faultline.linux.ErrnoException;
 import io.faultline.linux.FileOperations;
 import io.faultline.linux.OpenFlags;
-import io.faultline.supervisor.amd64.Abi;
-import io.faultline.supervisor.amd64.SystemCall;
+import io.faultline.supervisor.arch.Abi;
+import io.faultline.supervisor.arch.SystemCall;
 import io.faultline.supervisor.file.MountTable.Mount;
 import io.faultline.supervisor.ptrace.RealSystem;
 

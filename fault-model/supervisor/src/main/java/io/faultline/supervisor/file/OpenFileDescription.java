@@ -5,7 +5,7 @@ import io.faultline.linux.ErrnoException;
 import io.faultline.linux.Invariants;
 import io.faultline.linux.OpenFlags;
 import io.faultline.linux.SocketCalls;
-import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.arch.Abi;
 
 import java.util.function.LongSupplier;
 

@@ -6,10 +6,8 @@ import io.faultline.linux.OpenFlags;
 import io.faultline.linux.abi.Flag;
 import io.faultline.linux.abi.PrctlOption;
 import io.faultline.linux.abi.Resource;
-import io.faultline.supervisor.amd64.Abi;
-import io.faultline.supervisor.amd64.Cpuid;
-import io.faultline.supervisor.amd64.Instructions;
-import io.faultline.supervisor.amd64.SystemCall;
+import io.faultline.supervisor.arch.Abi;
+import io.faultline.supervisor.arch.SystemCall;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -62,6 +60,8 @@ public final class GuestLauncher {
     private static final int AT_HWCAP = 16;
     private static final int AT_RANDOM = 25;
     private static final int AT_HWCAP2 = 26;
+    private static final int AT_HWCAP3 = 29;
+    private static final int AT_HWCAP4 = 30;
     private static final int AT_SYSINFO_EHDR = 33;
     private static final int AT_MINSIGSTKSZ = 51;
 
@@ -212,7 +212,15 @@ public final class GuestLauncher {
                 Resource.RLIMIT_CORE.number(),
                 real.words(0, 0),
                 0);
-        require("trapping rdtsc", tracee.execute(SystemCall.PRCTL, PR_SET_TSC, PR_TSC_SIGSEGV));
+        long trap = tracee.execute(SystemCall.PRCTL, PR_SET_TSC, PR_TSC_SIGSEGV);
+        if (trap < 0) {
+            throw new DeniedException(
+                    "Linux %s cannot trap reads of the processor's counter (%s), so runs would not repeat; use Linux %s or later"
+                            .formatted(
+                                    System.getProperty("os.version"),
+                                    Errno.text((int) -trap),
+                                    Abi.ARCHITECTURE.oldestKernel()));
+        }
         require(
                 "no_new_privs",
                 tracee.execute(SystemCall.PRCTL, PrctlOption.PR_SET_NO_NEW_PRIVS.number(), 1));
@@ -304,11 +312,9 @@ public final class GuestLauncher {
         ErrnoException.check(result);
         rewriteAuxiliaryVector(tracee, binary.ids);
         shared.mapInto(tracee);
-        if (RealMachine.current().trapsCpuid()) { // Each `execve` allows the instruction again.
-            require(
-                    "trapping cpuid",
-                    tracee.execute(SystemCall.ARCH_PRCTL, RealMachine.ARCH_SET_CPUID, 0));
-        }
+        require(
+                "trapping the processor's instructions",
+                Abi.ARCHITECTURE.confineProgram(tracee::execute, RealMachine.current().real()));
         tracee.finish(0);
     }
 
@@ -404,19 +410,34 @@ public final class GuestLauncher {
             long value = at + Long.BYTES;
             if (key == AT_SYSINFO_EHDR) {
                 long kernels = memory.readLong(value);
-                tracee.callAt(
-                        kernels + Instructions.findSystemCall(memory.read(kernels, 2 * Abi.PAGE)));
+                tracee.callAt(findSystemCall(memory, kernels));
                 memory.writeLongs(value, SharedPages.VDSO);
             } else if (key == AT_RANDOM) {
                 memory.writeLongs(memory.readLong(value), random.getAsLong(), random.getAsLong());
             } else if (key >= AT_UID && key <= AT_EGID) {
                 memory.writeLongs(value, Integer.toUnsignedLong(ids.get((int) key - AT_UID)));
-            } else if (key == AT_HWCAP || key == AT_HWCAP2) {
-                memory.writeLongs(value, key == AT_HWCAP ? Cpuid.BASIC_FEATURES : 0);
+            } else if (key == AT_HWCAP) {
+                memory.writeLongs(value, Abi.ARCHITECTURE.capabilities(memory.readLong(value)));
+            } else if (key == AT_HWCAP2 || key == AT_HWCAP3 || key == AT_HWCAP4) {
+                memory.writeLongs(value, 0);
             } else if (key == AT_MINSIGSTKSZ) {
-                memory.writeLongs(value, Math.max(Abi.SIGNAL_FRAME, memory.readLong(value)));
+                memory.writeLongs(
+                        value,
+                        Math.max(
+                                Abi.ARCHITECTURE.conventions().signalFrame(),
+                                memory.readLong(value)));
             }
             at += 2 * Long.BYTES;
+        }
+    }
+
+    /// The address of a system call instruction in the kernel's vDSO, which may have only one page.
+    private static long findSystemCall(GuestMemory memory, long vdso) {
+        for (long page = vdso; ; page += Abi.PAGE) {
+            int offset = Abi.INSTRUCTIONS.findSystemCall(memory.read(page, Abi.PAGE));
+            if (offset >= 0) {
+                return page + offset;
+            }
         }
     }
 }

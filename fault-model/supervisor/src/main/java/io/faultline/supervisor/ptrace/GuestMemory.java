@@ -2,8 +2,8 @@ package io.faultline.supervisor.ptrace;
 
 import io.faultline.linux.Errno;
 import io.faultline.linux.ErrnoException;
-import io.faultline.supervisor.amd64.Abi;
-import io.faultline.supervisor.amd64.SystemCall;
+import io.faultline.supervisor.arch.Abi;
+import io.faultline.supervisor.arch.SystemCall;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;

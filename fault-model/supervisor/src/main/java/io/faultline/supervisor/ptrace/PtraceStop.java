@@ -10,6 +10,7 @@ public record PtraceStop(int status) {
     private static final int EVENT_EXEC = 4;
     private static final int EVENT_EXIT = 6;
     private static final int EVENT_SECCOMP = 7;
+    private static final int EVENT_STOP = 128;
 
     /// `SIGTRAP`, as `PTRACE_O_TRACESYSGOOD` marks it.
     private static final int SYSTEM_CALL_TRAP = 0x85;
@@ -38,6 +39,11 @@ public record PtraceStop(int status) {
 
     boolean isCallBoundary() {
         return status >> 8 == SYSTEM_CALL_TRAP;
+    }
+
+    /// Whether `PTRACE_INTERRUPT` has caused it.
+    boolean isInterruption() {
+        return event() == EVENT_STOP;
     }
 
     boolean hasCloned() {

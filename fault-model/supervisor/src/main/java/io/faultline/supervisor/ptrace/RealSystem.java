@@ -2,7 +2,7 @@ package io.faultline.supervisor.ptrace;
 
 import io.faultline.linux.Errno;
 import io.faultline.linux.ErrnoException;
-import io.faultline.supervisor.amd64.SystemCall;
+import io.faultline.supervisor.arch.SystemCall;
 
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
@@ -30,6 +30,10 @@ public final class RealSystem implements AutoCloseable {
 
     private static final int PATH_MAX = 4096;
     private static final int ARGUMENTS = 6;
+
+    /// The size of the longest structure of [#words(long...)], which a [#vector] follows.
+    private static final int WORDS = 80;
+
     private static final int EDQUOT = 122;
     private static final int CPUCLOCK_BITS = 3;
     private static final int CPUCLOCK_SCHED = 2;
@@ -50,7 +54,7 @@ public final class RealSystem implements AutoCloseable {
     private final Arena arena = Arena.ofConfined();
     private final MemorySegment state = arena.allocate(Linker.Option.captureStateLayout());
     private final MemorySegment buffer = arena.allocate(BUFFER, Long.BYTES);
-    private final MemorySegment words = arena.allocate(ValueLayout.JAVA_LONG, 32);
+    private final MemorySegment words = arena.allocate(ValueLayout.JAVA_LONG, WORDS + 2);
     private final MemorySegment[] paths = {arena.allocate(PATH_MAX), arena.allocate(PATH_MAX)};
     private int nextPath;
 
@@ -188,6 +192,12 @@ public final class RealSystem implements AutoCloseable {
     public long words(long... values) {
         wordLongs.put(0, values);
         return wordsAddress;
+    }
+
+    /// The address of a `struct iovec` for the first words of that structure.
+    long vector(int count) {
+        wordLongs.put(WORDS, wordsAddress).put(WORDS + 1, (long) count * Long.BYTES);
+        return wordsAddress + WORDS * Long.BYTES;
     }
 
     /// The first words of the structure at [#words(long...)].

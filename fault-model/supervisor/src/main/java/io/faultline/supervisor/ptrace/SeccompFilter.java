@@ -1,8 +1,8 @@
 package io.faultline.supervisor.ptrace;
 
 import io.faultline.linux.abi.Flag;
-import io.faultline.supervisor.amd64.Abi;
-import io.faultline.supervisor.amd64.SystemCall;
+import io.faultline.supervisor.arch.Abi;
+import io.faultline.supervisor.arch.SystemCall;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +40,7 @@ final class SeccompFilter {
 
     private SeccompFilter() {
         add(LOAD, 0, 0, ARCHITECTURE);
-        add(JUMP_IF_EQUAL, 1, 0, Abi.AUDIT_ARCH);
+        add(JUMP_IF_EQUAL, 1, 0, Abi.ARCHITECTURE.conventions().audit());
         add(RETURN, 0, 0, KILL_PROCESS);
         add(LOAD, 0, 0, NUMBER);
     }
@@ -56,7 +56,9 @@ final class SeccompFilter {
         filter.add(JUMP_IF_EQUAL, 0, 1, SIGSEGV);
         filter.add(RETURN, 0, 0, TRACE);
         filter.add(RETURN, 0, 0, ALLOW);
-        harmless.forEach(call -> filter.decide(call, ALLOW));
+        harmless.stream()
+                .filter(call -> call.number() != SystemCall.ABSENT)
+                .forEach(call -> filter.decide(call, ALLOW));
         filter.add(JUMP_IF_EQUAL, 0, 4, SystemCall.MMAP.number());
         filter.add(LOAD, 0, 0, FOURTH_ARGUMENT);
         filter.add(AND, 0, 0, MAP_TYPE | Flag.MAP_ANONYMOUS.bit());

@@ -2,13 +2,11 @@ package io.faultline.supervisor.ptrace;
 
 import io.faultline.linux.ErrnoException;
 import io.faultline.linux.abi.Flag;
-import io.faultline.supervisor.amd64.Abi;
-import io.faultline.supervisor.amd64.Instructions;
-import io.faultline.supervisor.amd64.SystemCall;
-import io.faultline.supervisor.amd64.Vdso;
+import io.faultline.supervisor.arch.Abi;
+import io.faultline.supervisor.arch.SystemCall;
+import io.faultline.supervisor.arch.Vdso;
 
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
@@ -36,6 +34,12 @@ public final class SharedPages implements AutoCloseable {
     private static final int READ_WRITE = 3;
     private static final int READ_WRITE_EXECUTE = 7;
 
+    private static final byte[] VDSO_IMAGE = Abi.INSTRUCTIONS.vdso().image();
+    private static final int JUMP_SIZE = Abi.INSTRUCTIONS.countingJump(0).length;
+
+    /// Only their targets change later: new code could miss the processor's instruction cache.
+    private static final byte[] JUMP_CODE = jumps();
+
     private final List<Long> countedFunctions = new ArrayList<>();
     private final RealSystem real;
     private final long file;
@@ -61,7 +65,20 @@ public final class SharedPages implements AutoCloseable {
                                         0))
                         .reinterpret(SIZE);
         clock = pages.asByteBuffer().order(ByteOrder.nativeOrder());
-        MemorySegment.copy(Vdso.image(), 0, pages, ValueLayout.JAVA_BYTE, Abi.PAGE, Abi.PAGE);
+        clock.put(Abi.PAGE, VDSO_IMAGE).put(JUMPS, JUMP_CODE);
+    }
+
+    private static byte[] jumps() {
+        var page = Abi.struct(Abi.PAGE);
+        while (page.hasRemaining()) {
+            page.put(Abi.INSTRUCTIONS.countingJump(CALLS - JUMPS - page.position()));
+        }
+        return page.array();
+    }
+
+    /// Their address in the supervisor.
+    long address() {
+        return pages.address();
     }
 
     long file() {
@@ -103,15 +120,21 @@ public final class SharedPages implements AutoCloseable {
                 countedFunctions.contains(function)
                         ? countedFunctions.indexOf(function)
                         : countedFunctions.size();
-        int offset = JUMPS + index * Instructions.COUNTING_JUMP_SIZE;
+        int offset = JUMPS + index * JUMP_SIZE;
         if (offset == SIZE) {
             return function;
         }
         if (index == countedFunctions.size()) {
             countedFunctions.add(function);
-            clock.put(offset, Instructions.countingJump(offset, CALLS, function));
+            clock.putLong(offset + JUMP_SIZE - Long.BYTES, function);
         }
         return Abi.FREE_ADDRESS + offset;
+    }
+
+    /// Stores code before any guest maps the pages, and returns its address in a guest.
+    long code(byte[] code) {
+        clock.put(JUMPS - Abi.PAGE, code);
+        return Abi.FREE_ADDRESS + JUMPS - Abi.PAGE;
     }
 
     /// Stores a path, and returns its address in a guest.

@@ -1,9 +1,7 @@
 package io.faultline.supervisor.ptrace;
 
-import io.faultline.supervisor.amd64.Instructions;
-import io.faultline.supervisor.amd64.MemoryOperand;
+import io.faultline.supervisor.arch.Abi;
 
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -30,7 +28,6 @@ public final class SpinProbe {
     private static final long SIGTRAP_BIT = 1L << Tracee.SIGTRAP - 1;
 
     private final Tracee tracee;
-    private long position;
     private int cycleLength;
     private Optional<PtraceStop> stop = Optional.empty();
 
@@ -76,7 +73,7 @@ public final class SpinProbe {
 
     private boolean visits(LongPredicate accepts) {
         for (int i = 0; i < LONGEST; i++) {
-            if (step().length == 0 || !accepts.test(position)) {
+            if (step().length == 0 || !accepts.test(tracee.fetch().instructionPointer())) {
                 return false;
             }
         }
@@ -89,18 +86,22 @@ public final class SpinProbe {
         }
         long mask = tracee.signalMask();
         if ((mask & SIGTRAP_BIT) == 0) {
-            return probe.getAsBoolean();
+            return prepare() && probe.getAsBoolean();
         }
         tracee.setSignalMask(mask & ~SIGTRAP_BIT); // Else Linux would reset the guest's handler.
-        boolean found = probe.getAsBoolean();
+        boolean found = prepare() && probe.getAsBoolean();
         if (stop.filter(PtraceStop::isExit).isEmpty()) {
             tracee.setSignalMask(mask);
         }
         return found;
     }
 
+    private boolean prepare() {
+        return Abi.INSTRUCTIONS.prepareSteps(tracee.state(), this::singleStep);
+    }
+
     private boolean follow(int longest) {
-        var round = new ArrayList<byte[]>();
+        var round = new ArrayList<long[]>();
         var state = step();
         while (state.length > 0
                 && round.size() < longest
@@ -112,7 +113,7 @@ public final class SpinProbe {
             return false;
         }
         cycleLength = round.size();
-        int smallest = round.indexOf(Collections.min(round, Arrays::compare));
+        int smallest = round.indexOf(Collections.min(round, SpinProbe::compare));
         for (int i = 1; i <= (REPETITIONS - 1) * round.size() + smallest; i++) {
             if (!Arrays.equals(step(), round.get(i % round.size()))) {
                 return false;
@@ -121,24 +122,29 @@ public final class SpinProbe {
         return true;
     }
 
-    /// The state after one instruction: all registers, and the memory that it has changed in place.
-    /// There is none at a system call or another stop.
-    private byte[] step() {
-        var before = tracee.fetch();
-        var code = tracee.code(before);
-        if (Instructions.findSystemCall(code) == 0) {
-            return new byte[0];
-        }
+    /// The state after one step: all registers, and the memory that it has changed in place. There
+    /// is none at a system call or another stop.
+    private long[] step() {
+        return Abi.INSTRUCTIONS.step(tracee.state(), this::singleStep);
+    }
+
+    private boolean singleStep() {
         var stepped = tracee.step();
-        if (stepped.signal() != Tracee.SIGTRAP || tracee.signalCode() != Tracee.TRAP_TRACE) {
-            stop = Optional.of(stepped).filter(it -> it.signal() != Tracee.SIGSTOP);
-            return new byte[0];
+        if (stepped.signal() == Tracee.SIGTRAP && tracee.signalCode() == Tracee.TRAP_TRACE) {
+            return true;
         }
-        position = tracee.fetch().instructionPointer();
-        var registers = tracee.allRegisters();
-        var state = ByteBuffer.allocate(registers.length + Long.BYTES).put(registers);
-        MemoryOperand.address(code, before, position)
-                .ifPresent(it -> state.put(tracee.memory().readMapped(it, Long.BYTES)));
-        return state.array();
+        stop = Optional.of(stepped).filter(it -> it.signal() != Tracee.SIGSTOP);
+        return false;
+    }
+
+    /// Orders states by their bytes in memory.
+    private static int compare(long[] one, long[] other) {
+        return Arrays.compare(bytes(one), bytes(other));
+    }
+
+    private static byte[] bytes(long... words) {
+        var bytes = Abi.struct(words.length * Long.BYTES);
+        bytes.asLongBuffer().put(words);
+        return bytes.array();
     }
 }

@@ -2,10 +2,11 @@ package io.faultline.supervisor.ptrace;
 
 import io.faultline.linux.Errno;
 import io.faultline.linux.abi.Resource;
-import io.faultline.supervisor.amd64.Abi;
-import io.faultline.supervisor.amd64.Instructions;
-import io.faultline.supervisor.amd64.Registers;
-import io.faultline.supervisor.amd64.SystemCall;
+import io.faultline.supervisor.arch.Abi;
+import io.faultline.supervisor.arch.InstructionSet;
+import io.faultline.supervisor.arch.Registers;
+import io.faultline.supervisor.arch.StoppedThread;
+import io.faultline.supervisor.arch.SystemCall;
 
 import java.lang.foreign.Linker;
 import java.lang.invoke.MethodHandle;
@@ -33,9 +34,6 @@ public final class Tracee {
     private static final int POKETEXT = 4;
     private static final int CONT = 7;
     private static final int SINGLESTEP = 9;
-    private static final int GETREGS = 12;
-    private static final int SETREGS = 13;
-    private static final int GETFPREGS = 14;
     private static final int SYSCALL = 24;
     private static final int GETEVENTMSG = 0x4201;
     private static final int GETSIGINFO = 0x4202;
@@ -56,6 +54,7 @@ public final class Tracee {
     private final RealSystem real;
     private final int tid;
     private final GuestMemory memory;
+    private final StoppedThread state;
 
     /// As the guest has left them.
     private Registers registers;
@@ -67,7 +66,6 @@ public final class Tracee {
     private boolean isAtEntry;
 
     private boolean isFiltered;
-    private boolean isInterrupted;
     private Tracee clone;
 
     /// The processor to which [ProcessorAffinity] has pinned it; -1 for none.
@@ -78,6 +76,7 @@ public final class Tracee {
         this.tid = tid;
         this.isFiltered = isFiltered;
         this.memory = new GuestMemory(real, tid);
+        this.state = new ThreadState(real, this);
     }
 
     /// The real thread id.
@@ -101,7 +100,7 @@ public final class Tracee {
         do {
             advance(SYSCALL, PtraceStop::isCallBoundary);
             load();
-        } while (registers.result() != -Errno.ENOSYS);
+        } while (!registers.isAtCallEntry());
         isAtEntry = true;
     }
 
@@ -117,10 +116,7 @@ public final class Tracee {
         isAtEntry = stop.isIntercepted();
         if (isAtEntry) {
             load();
-        } else if (isInterrupted && stop.signal() != 0) {
-            store(registers.copy().interrupted(-ERESTARTSYS));
         }
-        isInterrupted = false;
         return stop;
     }
 
@@ -140,16 +136,14 @@ public final class Tracee {
         return request(SINGLESTEP, 0);
     }
 
-    /// The next instruction; zeros if the thread has jumped to an invalid address.
-    byte[] code(Registers current) {
-        return memory.readMapped(current.instructionPointer(), Instructions.LONGEST);
+    StoppedThread state() {
+        return state;
     }
 
-    /// The general and the floating-point registers.
-    byte[] allRegisters() {
-        ptrace(GETREGS, 0, real.buffer());
-        ptrace(GETFPREGS, 0, real.buffer() + Registers.COUNT * Long.BYTES);
-        return real.buffered(Registers.COUNT * Long.BYTES + Registers.FLOATING_POINT_SIZE);
+    /// Makes the thread continue at an address.
+    void jump(long address) {
+        store(registers.copy().jumpToCall(address, 0));
+        isAtEntry = false;
     }
 
     /// Makes the real kernel execute a call for this thread. The thread then needs [#finish] or
@@ -257,9 +251,14 @@ public final class Tracee {
 
     /// Lets a pending signal interrupt the intercepted call. Linux then restarts the call or fails
     /// it with `EINTR`, depending on the handler's `SA_RESTART`.
+    ///
+    /// The thread is left inside the kernel's signal handling, which restarts the call if the
+    /// signal is gone by then.
     public void interrupt() {
-        restart();
-        isInterrupted = true;
+        execute(SystemCall.GETPID);
+        store(registers.copy().interrupted(-ERESTARTSYS));
+        ptrace(INTERRUPT, 0, 0);
+        advance(CONT, PtraceStop::isInterruption);
     }
 
     /// Ends this thread alone. It must not be the first thread of its process.
@@ -293,24 +292,11 @@ public final class Tracee {
         return stop.isGone() ? stop.status() : (int) eventMessage();
     }
 
-    /// If the thread has trapped on reading the time stamp counter, completes that instruction.
-    public boolean emulateTimestampRead(long cycles) {
-        var trapped = fetch();
-        int length = Instructions.timestampReadLength(code(trapped));
-        if (length > 0) {
-            store(trapped.afterTimestampRead(cycles, length));
-        }
-        return length > 0;
-    }
-
-    /// If the thread has trapped on `cpuid`, completes that instruction.
-    public boolean emulateCpuid() {
-        var trapped = fetch();
-        boolean isCpuid = Instructions.isCpuid(code(trapped));
-        if (isCpuid) {
-            store(trapped.afterCpuid());
-        }
-        return isCpuid;
+    /// If the thread's `SIGSEGV` is the trap of an instruction, completes that instruction.
+    ///
+    /// @param counter the value of the processor's counter
+    public InstructionSet.Trap emulateTrapped(long counter) {
+        return Abi.INSTRUCTIONS.emulate(state, counter);
     }
 
     /// Overwrites code, which the thread itself cannot write.
@@ -387,15 +373,14 @@ public final class Tracee {
     }
 
     Registers fetch() {
-        ptrace(GETREGS, 0, real.words());
-        return Registers.of(real.readWords(Registers.COUNT));
+        return Abi.ARCHITECTURE.readRegisters(state);
     }
 
     private void store(Registers values) {
-        ptrace(SETREGS, 0, real.words(values.words()));
+        values.writeTo(state);
     }
 
-    private void ptrace(int request, long address, long data) {
+    void ptrace(int request, long address, long data) {
         long result = real.frequent(SystemCall.PTRACE, request, tid, address, data, 0);
         if (result == -Errno.ESRCH) {
             throw killedOutside();

@@ -1,13 +1,18 @@
 package io.faultline.toolchain.image;
 
+import io.faultline.supervisor.arch.Abi;
+import io.faultline.supervisor.arch.Architecture;
+
 import java.util.List;
 import java.util.stream.Collectors;
 
 /// The operating system and processor for which an image was built. A part is empty if unknown.
 record Platform(String os, String architecture, String variant) {
 
-    /// The only platform that the supervisor runs.
-    static final Platform SUPPORTED = new Platform("linux", "amd64", "");
+    private static final Architecture.Names MACHINE = Abi.ARCHITECTURE.names();
+
+    /// The only platform that the supervisor runs on this machine.
+    static final Platform SUPPORTED = new Platform("linux", MACHINE.image(), "");
 
     /// @param json a configuration, or the `platform` of a descriptor
     static Platform of(JsonValue json) {
@@ -17,12 +22,12 @@ record Platform(String os, String architecture, String variant) {
 
     boolean isSupported() {
         return (os.isEmpty() || os.equals(SUPPORTED.os))
-                && List.of("", SUPPORTED.architecture, "x86_64").contains(architecture);
+                && List.of("", SUPPORTED.architecture, MACHINE.machine()).contains(architecture);
     }
 
-    /// Whether it runs on every processor of its architecture, unlike `amd64/v3`.
+    /// Whether it runs on every processor of its architecture.
     boolean isBaseline() {
-        return variant.isEmpty() || variant.equals("v1");
+        return variant.isEmpty() || variant.equals(MACHINE.variant());
     }
 
     static ImageException unsupported(List<Platform> available) {
@@ -36,7 +41,7 @@ record Platform(String os, String architecture, String variant) {
         return names.isEmpty()
                 ? ImageException.damaged("it lists no image")
                 : ImageException.of(
-                        "it is built for %s, but Faultline runs only %s; build or pull it with"
+                        "it is built for %s, but this machine runs only %s; build or pull it with"
                                 + " --platform %2$s",
                         names, SUPPORTED);
     }

@@ -110,7 +110,7 @@ class EngineImagesTest {
     @Test
     void aPinnedImageIsPulledIfTheEngineHasAnotherPlatform() throws IOException {
         var reference = registry.address() + "/app@" + registry.digest("app", "1");
-        install("docker", reference, built.platform("arm64", "").id(), built);
+        install("docker", reference, built.platform("riscv64", "").id(), built);
 
         assertThat(fixture.resolve(reference).id()).isEqualTo(pushed.id());
     }

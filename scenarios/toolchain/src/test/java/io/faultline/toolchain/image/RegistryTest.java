@@ -114,12 +114,12 @@ class RegistryTest {
     }
 
     @Test
-    void anIndexGivesTheBaselineImageForAmd64AndIsWhatIsPinned() {
+    void anIndexGivesTheBaselineImageForThisMachineAndIsWhatIsPinned() {
         registry.push(
                 "team/app",
                 "1",
-                new TestImage().platform("arm64", ""),
-                new TestImage().platform("amd64", "v3"),
+                new TestImage().platform("riscv64", ""),
+                new TestImage().platform(Platform.SUPPORTED.architecture(), "v3"),
                 image,
                 new TestImage());
 
@@ -156,9 +156,9 @@ class RegistryTest {
                 registry.push(
                         "arm",
                         "1",
-                        new TestImage().platform("arm64", ""),
+                        new TestImage().platform("riscv64", ""),
                         new TestImage().platform("arm", "v7")),
-                "built for linux/arm64, linux/arm/v7");
+                "built for linux/riscv64, linux/arm/v7");
         assertRefused(
                 registry.pushManifest(
                         "old", "1", TestImage.bytes(new JsonObject().with("schemaVersion", 1))),

@@ -407,9 +407,9 @@ class SavedImagesTest {
                         .tar(),
                 "several images (a:1, untagged)");
         assertRefused(
-                TestImage.tar(image.platform("arm64", "v8").dockerFiles()),
-                "built for linux/arm64/v8",
-                "--platform linux/amd64");
+                TestImage.tar(image.platform("riscv64", "v8").dockerFiles()),
+                "built for linux/riscv64/v8",
+                "--platform " + Platform.SUPPORTED);
         assertThatThrownBy(() -> fixture.resolve("other.tar"))
                 .hasMessageContaining("other.tar does not exist; create it with 'docker save");
     }

@@ -36,7 +36,7 @@ public final class TestImage {
 
     private final List<byte[]> layers = new ArrayList<>();
     private final JsonObject config = new JsonObject();
-    private String architecture = "amd64";
+    private String architecture = Platform.SUPPORTED.architecture();
     private String variant = "";
     private Compression compression = Compression.GZIP;
 

@@ -1,13 +1,17 @@
 package io.faultline.supervisor.amd64;
 
-/// The x86-64 general-purpose registers of a thread stopped under `ptrace` (`struct
-/// user_regs_struct`), with operations to read, replace or complete its system call.
-public final class Registers {
-    /// How many 64-bit words they have.
-    public static final int COUNT = 27;
+import io.faultline.linux.Errno;
+import io.faultline.supervisor.arch.Registers;
+import io.faultline.supervisor.arch.StoppedThread;
+import io.faultline.supervisor.arch.SystemCall;
 
-    /// The bytes of `struct user_fpregs_struct` without its padding.
-    public static final int FLOATING_POINT_SIZE = 416;
+import java.util.stream.LongStream;
+
+/// The x86-64 general-purpose registers of a thread stopped under `ptrace` (`struct
+/// user_regs_struct`).
+final class Amd64Registers implements Registers {
+    /// How many 64-bit words they have.
+    private static final int COUNT = 27;
 
     private static final int RBX = 5;
     private static final int RAX = 10;
@@ -28,36 +32,49 @@ public final class Registers {
 
     private final long[] words;
 
-    private Registers(long... words) {
+    private Amd64Registers(long... words) {
         this.words = words;
     }
 
-    /// Wraps the array without copying it.
-    public static Registers of(long... words) {
-        return new Registers(words);
+    static Amd64Registers of(StoppedThread thread) {
+        return new Amd64Registers(thread.readRegisterSet(StoppedThread.GENERAL, COUNT));
     }
 
-    /// Not a copy.
-    public long[] words() {
-        return words;
+    LongStream words() {
+        return LongStream.of(words);
     }
 
+    @Override
     public Registers copy() {
-        return new Registers(words.clone());
+        return new Amd64Registers(words.clone());
     }
 
+    @Override
+    public void writeTo(StoppedThread thread) {
+        thread.writeRegisterSet(StoppedThread.GENERAL, words);
+    }
+
+    @Override
+    public boolean isAtCallEntry() {
+        return words[RAX] == -Errno.ENOSYS;
+    }
+
+    @Override
     public long callNumber() {
         return words[ORIG_RAX];
     }
 
+    @Override
     public long argument(int index) {
         return words[ARGUMENTS[index]];
     }
 
+    @Override
     public long result() {
         return words[RAX];
     }
 
+    @Override
     public long instructionPointer() {
         return words[RIP];
     }
@@ -71,16 +88,17 @@ public final class Registers {
         return words[FS_BASE];
     }
 
+    @Override
     public long stackPointer() {
         return words[RSP];
     }
 
-    /// The address of the instruction that made the current system call.
+    @Override
     public long callAddress() {
         return words[RIP] - Instructions.SYSCALL_LENGTH;
     }
 
-    /// At the entry of a system call, replaces it with another.
+    @Override
     public Registers replaceCall(SystemCall call, long... arguments) {
         words[ORIG_RAX] = call.number();
         for (int i = 0; i < ARGUMENTS.length; i++) {
@@ -89,35 +107,35 @@ public final class Registers {
         return this;
     }
 
-    /// Takes the argument registers from others.
+    @Override
     public Registers withArgumentsOf(Registers other) {
-        for (int index : ARGUMENTS) {
-            words[index] = other.words[index];
+        for (int i = 0; i < ARGUMENTS.length; i++) {
+            words[ARGUMENTS[i]] = other.argument(i);
         }
         return this;
     }
 
-    /// Makes the thread execute the system call instruction at an address next.
+    @Override
     public Registers jumpToCall(long address, long number) {
         words[RIP] = address;
         return returning(number);
     }
 
-    /// Skips the current system call, or overrides its result.
+    @Override
     public Registers returning(long result) {
         words[ORIG_RAX] = NO_CALL;
         words[RAX] = result;
         return this;
     }
 
-    /// Sets the result but keeps the call, so that Linux can restart it after a signal handler.
+    @Override
     public Registers interrupted(long result) {
         words[RAX] = result;
         return this;
     }
 
     /// Completes a trapped `rdtsc` or `rdtscp`, as processor 0.
-    public Registers afterTimestampRead(long cycles, int length) {
+    Registers afterTimestampRead(long cycles, int length) {
         words[RAX] = cycles & 0xFFFF_FFFFL;
         words[RDX] = cycles >>> Integer.SIZE;
         if (length == Instructions.RDTSCP_LENGTH) {
@@ -128,7 +146,7 @@ public final class Registers {
     }
 
     /// Completes a trapped `cpuid`.
-    public Registers afterCpuid() {
+    Registers afterCpuid() {
         var result = Cpuid.of((int) words[RAX], (int) words[RCX]);
         words[RAX] = Integer.toUnsignedLong(result.eax());
         words[RBX] = Integer.toUnsignedLong(result.ebx());

@@ -1,0 +1,157 @@
+package io.faultline.supervisor.arm64;
+
+import io.faultline.supervisor.arch.Registers;
+import io.faultline.supervisor.arch.StoppedThread;
+import io.faultline.supervisor.arch.SystemCall;
+
+import java.util.Arrays;
+import java.util.stream.LongStream;
+
+/// The arm64 general registers of a thread stopped under `ptrace` (`struct user_pt_regs`). `x0` is
+/// both the first argument and the result of a call.
+final class Arm64Registers implements Registers {
+    /// How many 64-bit words they have.
+    private static final int COUNT = 34;
+
+    /// The register set with the call that the kernel will execute, whatever `x8` says.
+    private static final int NT_ARM_SYSTEM_CALL = 0x404;
+
+    private static final int ARGUMENTS = 6;
+
+    /// At the stops of `PTRACE_SYSCALL`, Linux shows 0 for an entry and 1 for an exit here.
+    private static final int X7 = 7;
+
+    private static final int X8 = 8;
+
+    /// In an instruction, this number means the stack pointer or the zero register.
+    private static final int SP = 31;
+
+    private static final int PC = 32;
+    private static final int PSTATE = 33;
+
+    /// Says that the next instruction must be a valid target of an indirect branch.
+    private static final long BTYPE = 0xC00;
+
+    private static final int NO_CALL = -1;
+
+    private final long[] words;
+    private long call = NO_CALL;
+
+    private Arm64Registers(long... words) {
+        this.words = words;
+    }
+
+    static Arm64Registers of(StoppedThread thread) {
+        return new Arm64Registers(thread.readRegisterSet(StoppedThread.GENERAL, COUNT));
+    }
+
+    LongStream words() {
+        return LongStream.of(words);
+    }
+
+    /// The value of a data operand.
+    long operand(int number) {
+        return number == SP ? 0 : words[number];
+    }
+
+    /// The address in a base register, without the tag in its top byte.
+    long address(int number) {
+        return words[number] << Byte.SIZE >>> Byte.SIZE;
+    }
+
+    /// Completes the next instruction, which sets one register.
+    Registers afterInstruction(int target, long value) {
+        if (target != SP) {
+            words[target] = value;
+        }
+        return jump(words[PC] + Instructions.LENGTH);
+    }
+
+    private Registers jump(long address) {
+        words[PC] = address;
+        words[PSTATE] &= ~BTYPE;
+        call = NO_CALL;
+        return this;
+    }
+
+    @Override
+    public Registers copy() {
+        return new Arm64Registers(words.clone());
+    }
+
+    @Override
+    public void writeTo(StoppedThread thread) {
+        thread.writeRegisterSet(StoppedThread.GENERAL, words);
+        thread.writeRegisterSet(NT_ARM_SYSTEM_CALL, call);
+    }
+
+    @Override
+    public long callNumber() {
+        return (int) words[X8];
+    }
+
+    @Override
+    public long argument(int index) {
+        return words[index];
+    }
+
+    @Override
+    public long result() {
+        return words[0];
+    }
+
+    @Override
+    public long instructionPointer() {
+        return words[PC];
+    }
+
+    @Override
+    public long stackPointer() {
+        return words[SP];
+    }
+
+    @Override
+    public long callAddress() {
+        return words[PC] - Instructions.LENGTH;
+    }
+
+    @Override
+    public boolean isAtCallEntry() {
+        return words[X7] == 0;
+    }
+
+    @Override
+    public Registers replaceCall(SystemCall other, long... arguments) {
+        call = other.number();
+        System.arraycopy(Arrays.copyOf(arguments, ARGUMENTS), 0, words, 0, ARGUMENTS);
+        return this;
+    }
+
+    @Override
+    public Registers withArgumentsOf(Registers other) {
+        for (int i = 1; i < ARGUMENTS; i++) {
+            words[i] = other.argument(i);
+        }
+        return this;
+    }
+
+    @Override
+    public Registers jumpToCall(long address, long number) {
+        words[X8] = number;
+        return jump(address);
+    }
+
+    @Override
+    public Registers returning(long result) {
+        call = NO_CALL;
+        words[0] = result;
+        return this;
+    }
+
+    @Override
+    public Registers interrupted(long result) {
+        call = callNumber();
+        words[0] = result;
+        return this;
+    }
+}
