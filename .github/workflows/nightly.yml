@@ -51,6 +51,29 @@ jobs:
             **/target/surefire-reports
             scenarios/target/soak
 
+  # The supervisor needs Linux 6.12 here. On an older kernel the tests fail, and say so.
+  arm64-hardware:
+    runs-on: ubuntu-24.04-arm
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+          check-latest: true
+          cache: maven
+      - run: .ci/servers languages
+      - run: >-
+          ./mvnw -B -Pvalidation verify -Dformat.phase=none -Dlint.phase=none -Dservers.required=true
+          -Dtest=ObstacleTest,MachineCodeTest,HostContractTest,RepeatedRunsTest,NativeDurabilityTest,NativeTimeoutsTest,ContainerUsersTest,ImageProgramsTest
+          -Dsurefire.failIfNoSpecifiedTests=false
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: test-reports-arm64-hardware
+          path: "**/target/surefire-reports"
+
   profiles:
     name: profile (${{ matrix.profile }})
     needs: parts

@@ -3,11 +3,15 @@ package io.faultline.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.faultline.supervisor.arch.Abi;
+import io.faultline.supervisor.arch.SystemCall;
+import io.faultline.supervisor.file.ElfFile;
 import io.faultline.supervisor.ptrace.RealMachine;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 
 /// What native programs do without a system call: loops that wait or count, reads of the time stamp
 /// counter, and the start of their dynamic linker.
@@ -24,6 +29,9 @@ class MachineCodeTest {
     private static final Path SOURCE =
             Path.of("src/test/resources/linux/machine.c").toAbsolutePath();
 
+    private static final String HEADER =
+            "-DPROCESSOR=\"machine-" + Abi.ARCHITECTURE.names().machine() + ".h\"";
+
     @TempDir static Path directory;
 
     @BeforeAll
@@ -31,10 +39,17 @@ class MachineCodeTest {
         ServerScenarios.assumeSupervisor();
         InstalledPrograms.assume("gcc");
         RealLinux.execute(
-                "gcc", "-O0", "-pthread", "-o", directory + "/machine", SOURCE.toString());
-        Files.copy(Path.of("/lib64/ld-linux-x86-64.so.2"), directory.resolve("linker"));
+                "gcc", HEADER, "-O0", "-pthread", "-o", directory + "/machine", SOURCE.toString());
+        var program = Files.readAllBytes(directory.resolve("machine"));
+        var linker =
+                new ElfFile((from, limit) ->
+                        Arrays.copyOfRange(program, (int) from, (int) from + limit))
+                        .interpreter()
+                        .orElseThrow();
+        Files.copy(Path.of(linker.path()), directory.resolve("linker"));
         RealLinux.execute(
                 "gcc",
+                HEADER,
                 "-pthread",
                 "-Wl,-dynamic-linker,/app/linker",
                 "-o",
@@ -57,7 +72,9 @@ class MachineCodeTest {
             strings = {
                 "count-on-stack",
                 "count-globally",
+                "count-atomically",
                 "wait-for-flag",
+                "wait-for-lock",
                 "read-counter",
                 "owner-dies"
             })
@@ -94,16 +111,41 @@ class MachineCodeTest {
 
     /// Any fault at the instruction looks like the trap, so this works on every machine.
     @Test
+    @EnabledOnOs(architectures = "amd64")
     void aTrappedCpuidDescribesTheFixedProcessor() {
-        assertThat(ServerScenarios.printed(run("machine", "trap-cpuid"), "app"))
+        assertThat(ServerScenarios.printed(run("machine", "describe-at-fault"), "app"))
                 .containsExactly("processor 0, avx2 1, rdrand 0, rdseed 0, avx512f 0", "ended");
     }
 
     @Test
+    @EnabledOnOs(architectures = "amd64")
     void everyCpuidIsTrappedWhereTheMachineCanDoThat() {
-        assumeTrue(RealMachine.current().trapsCpuid(), "this machine cannot trap cpuid");
+        assumeTrue(
+                RealMachine.current().real().fixed().isPresent(), "this machine cannot trap cpuid");
 
-        assertThat(ServerScenarios.printed(run("machine", "cpuid"), "app"))
+        assertThat(ServerScenarios.printed(run("machine", "describe"), "app"))
                 .containsExactly("processor 0, avx2 1, rdrand 0, rdseed 0, avx512f 0", "ended");
+    }
+
+    @Test
+    @EnabledOnOs(architectures = "aarch64")
+    void aProgramSeesFixedFeaturesAndNoPointerAuthentication() {
+        assertThat(ServerScenarios.printed(run("machine", "describe"), "app"))
+                .containsExactly("features 1fb 0, signature 0", "ended");
+    }
+
+    @Test
+    void theNumbersOfTheSystemCallsAreThoseOfTheKernelsHeaders() throws IOException {
+        var source = new StringBuilder("#include <asm/unistd.h>\n");
+        for (var call : SystemCall.values()) {
+            source.append(
+                    "#if defined __NR_%1$s && __NR_%1$s != %2$s\n#error %1$s\n#endif\n"
+                            .formatted(call, call.number()));
+        }
+
+        RealLinux.execute(
+                "gcc",
+                "-fsyntax-only",
+                Files.writeString(directory.resolve("numbers.c"), source).toString());
     }
 }

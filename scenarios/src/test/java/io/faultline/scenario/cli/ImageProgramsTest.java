@@ -2,6 +2,7 @@ package io.faultline.scenario.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.faultline.supervisor.arch.Abi;
 import io.faultline.toolchain.image.TestImage;
 import io.faultline.toolchain.image.TestLayer;
 
@@ -270,7 +271,7 @@ class ImageProgramsTest {
                                 .start()
                                 .waitFor())
                 .isZero();
-        var loader = "lib/ld-musl-x86_64.so.1";
+        var loader = "lib/ld-musl-" + Abi.ARCHITECTURE.names().machine() + ".so.1";
         new TestImage()
                 .layer(
                         new TestLayer()

@@ -2,7 +2,7 @@ package io.faultline.scenario.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.faultline.supervisor.amd64.Abi;
+import io.faultline.supervisor.arch.Abi;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
