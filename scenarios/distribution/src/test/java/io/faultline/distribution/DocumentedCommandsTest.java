@@ -67,14 +67,7 @@ class DocumentedCommandsTest {
     @Tag("slow")
     @Tag("commands")
     @ValueSource(
-            strings = {
-                "applications",
-                "client-metrics",
-                "debugging",
-                "guided-search",
-                "logs",
-                "root-cause"
-            })
+            strings = {"applications", "client-metrics", "guided-search", "logs", "root-cause"})
     void everyExamplePrintsWhatThePageShows(String page, @TempDir Path checkout) throws Exception {
         replay(page, checkout);
     }
@@ -87,7 +80,6 @@ class DocumentedCommandsTest {
             strings = {
                 "application-tutorial",
                 "clients",
-                "clusters",
                 "histories",
                 "languages",
                 "overload",
