@@ -66,7 +66,6 @@
     <fastcsv.version>4.4.0</fastcsv.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>3.2.4</jackson.version>
-    <jackson-toml.version>2.23.0</jackson-toml.version>
     <jfreechart.version>1.5.6</jfreechart.version>
     <json-path.version>2.10.0</json-path.version>
     <swagger-parser.version>2.1.49</swagger-parser.version>
@@ -75,10 +74,11 @@
     <spark.version>4.2.1</spark.version>
     <typesafe-config.version>1.4.9</typesafe-config.version>
     <uplot.version>1.6.30</uplot.version>
-    <jackson2.version>2.22.3</jackson2.version>
+    <jackson2.version>2.23.0</jackson2.version>
     <xgboost4j.version>3.4.0</xgboost4j.version>
     <zstd-jni.version>1.5.7-9</zstd-jni.version>
 
+    <closure-compiler.version>v20261118</closure-compiler.version>
     <google-java-format.version>2.0.0</google-java-format.version>
     <pmd.version>7.29.0</pmd.version>
     <slf4j.version>1.7.36</slf4j.version>
@@ -131,7 +131,7 @@
       <dependency><groupId>com.github.fppt</groupId><artifactId>jedis-mock</artifactId><version>${jedis-mock.version}</version></dependency>
       <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>${zstd-jni.version}</version></dependency>
       <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>${h2.version}</version></dependency>
-      <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-toml</artifactId><version>${jackson-toml.version}</version></dependency>
+      <dependency><groupId>com.google.javascript</groupId><artifactId>closure-compiler</artifactId><version>${closure-compiler.version}</version></dependency>
       <dependency><groupId>io.swagger.parser.v3</groupId><artifactId>swagger-parser-v3</artifactId><version>${swagger-parser.version}</version></dependency>
       <dependency>
         <groupId>com.jayway.jsonpath</groupId>

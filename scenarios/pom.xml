@@ -16,6 +16,13 @@
     <test.jit>${test.jit.long}</test.jit>
   </properties>
 
+  <!-- Not in the parent, where it would also replace the Jackson 2 that Spark needs. -->
+  <dependencyManagement>
+    <dependencies>
+      <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson2.version}</version><type>pom</type><scope>import</scope></dependency>
+    </dependencies>
+  </dependencyManagement>
+
   <dependencies>
     <dependency><groupId>io.faultline</groupId><artifactId>faultline-linux</artifactId></dependency>
     <dependency><groupId>io.faultline</groupId><artifactId>faultline-jvm</artifactId></dependency>

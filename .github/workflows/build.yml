@@ -27,3 +27,30 @@ jobs:
         with:
           name: test-reports
           path: "**/target/surefire-reports"
+
+  # The README's first command, which ends with exit code 3, and the version of it that holds.
+  quick-start:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { os: macos-latest, launcher: ./faultline }
+          - { os: windows-latest, launcher: ./faultline.cmd }
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+          check-latest: true
+          cache: maven
+      - shell: bash
+        env:
+          LAUNCHER: ${{ matrix.launcher }}
+        run: |
+          code=0
+          "$LAUNCHER" run failures/load-transfer || code=$?
+          test "$code" = 3
+          "$LAUNCHER" run failures/load-transfer-fixed

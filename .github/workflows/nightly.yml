@@ -91,6 +91,8 @@ jobs:
           java-version: 25
           check-latest: true
           cache: maven
-      - run: ./mvnw -B -P$(grep "^$PROFILE " .ci/profiles)
+      - run: |
+          read -ra arguments < <(grep "^$PROFILE " .ci/profiles)
+          ./mvnw -B --activate-profiles "${arguments[@]}"
         env:
           PROFILE: ${{ matrix.profile }}

@@ -1,6 +1,6 @@
 # Starts a member of a Galera cluster, as MariaDB's systemd unit does. The first start of db1 creates the cluster.
 # It needs Debian's mariadb-server, galera-4, rsync and iproute2.
-export PATH=$PATH:/usr/sbin
+export PATH="$PATH:/usr/sbin"
 cat > /etc/my.cnf <<END
 [mariadbd]
 datadir = /var/lib/mysql
@@ -33,4 +33,5 @@ fi
 if [ -e /var/lib/mysql/ibdata1 ]; then
     position=$(mariadbd --wsrep-recover 2>&1 | sed -n 's/.*Recovered position: /--wsrep_start_position=/p')
 fi
+# shellcheck disable=SC2086 # the position is an option, or nothing
 exec mariadbd $position

@@ -80,9 +80,11 @@ public sealed interface Figure permits HealthMap, RecoveryGantt, LatencyPercenti
 
     /// Loads what figures are drawn with, by drawing an empty one. The first figure takes much
     /// longer without that.
-    static void prepare() {
+    ///
+    /// @return the empty figure, as SVG
+    static String prepare() {
         var plot = Axes.plot(Axes.time(0, 1, 1), Axes.labelled(0, 1, List.of(), Ink.TEXT));
-        FigureGraphics.svg("", plot, 1, 1);
+        return FigureGraphics.svg("", plot, 1, 1);
     }
 
     /// All figures.

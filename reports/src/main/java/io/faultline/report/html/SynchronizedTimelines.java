@@ -21,7 +21,7 @@ public record SynchronizedTimelines(List<Told> runs, List<String> alike) {
     private static final String FOR_ONE = "search";
 
     /// The entry script of a report with several runs.
-    private static final String FOR_SEVERAL = "several";
+    static final String FOR_SEVERAL = "several";
 
     private static final String BEGIN = "<script type=\"application/json\" id=\"run-data\">";
     private static final String END = "</script>";
@@ -49,7 +49,7 @@ public record SynchronizedTimelines(List<Told> runs, List<String> alike) {
     }
 
     /// Concatenates the script files into one private scope per run.
-    private static String script(String last, String runs) {
+    static String script(String last, String runs) {
         return IntStream.rangeClosed(0, PARTS.size())
                 .mapToObj(i -> i < PARTS.size() ? PARTS.get(i) : last)
                 .map(part -> Html.resource("timeline/" + part + ".js"))

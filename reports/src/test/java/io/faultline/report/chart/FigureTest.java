@@ -1,14 +1,17 @@
 package io.faultline.report.chart;
 
-import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
 class FigureTest {
 
-    /// Where that fails, a run goes on, and nobody would see that figures are late again.
+    /// A run ignores a failure of this preloading, so only its figures would be slow.
     @Test
-    void anEmptyOneCanBeDrawnBeforeThereIsAResult() {
-        assertThatNoException().isThrownBy(Figure::prepare);
+    void preloadingDrawsAnEmptyFigure() {
+        assertThat(Figure.prepare())
+                .startsWith("<svg class=\"figure\"")
+                .endsWith("</svg>")
+                .contains("viewBox=\"0 0 1 1\"");
     }
 }

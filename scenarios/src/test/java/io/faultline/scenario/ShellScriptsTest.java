@@ -1,0 +1,63 @@
+package io.faultline.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// ShellCheck finds nothing in the scripts of the build and of the examples.
+class ShellScriptsTest {
+
+    private static final Path ROOT = Path.of("..");
+
+    @BeforeAll
+    static void requireShellCheck() {
+        InstalledPrograms.assume("shellcheck");
+    }
+
+    /// Commands of a scenario name the shell, so their scripts need no first line.
+    private static String findings(Path script) throws IOException {
+        var command = new ArrayList<>(List.of("shellcheck", "--format=gcc", script.toString()));
+        if (!Files.readString(script).startsWith("#!")) {
+            command.add("--shell=sh");
+        }
+        var process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+
+    static List<Path> scripts() throws IOException {
+        try (var build = Files.list(ROOT.resolve(".ci"));
+                var examples = Files.walk(ROOT.resolve("docs/examples"))) {
+            return Stream.concat(
+                            build.filter(it -> Golden.read(it).startsWith("#!")),
+                            examples.filter(it ->
+                                    it.toString().endsWith(".sh")
+                                            && !it.toString().contains("/target/")))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("scripts")
+    void aScriptHasNoFinding(Path script) throws IOException {
+        assertThat(findings(script)).isEmpty();
+    }
+
+    @Test
+    void anUnquotedVariableIsAFinding(@TempDir Path directory) throws IOException {
+        assertThat(findings(Files.writeString(directory.resolve("mutant.sh"), "rm $1\n")))
+                .contains("SC2086");
+    }
+}
