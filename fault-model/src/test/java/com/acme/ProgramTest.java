@@ -98,7 +98,7 @@ class ProgramTest {
     }
 
     @Test
-    void whatIsScheduledDiesWithTheNode() {
+    void aCrashCancelsScheduledTasks() {
         var run =
                 run(machine ->
                                 machine.newThread("ticker")
@@ -110,7 +110,7 @@ class ProgramTest {
     }
 
     @Test
-    void standsStillInAPause() {
+    void aProgramDoesNotRunWhileItsNodeIsPaused() {
         var run =
                 run(
                                 machine -> {
@@ -152,7 +152,7 @@ class ProgramTest {
     }
 
     @Test
-    void aThreadDoesOneTaskAfterAnotherAlsoWhereOneWaits() {
+    void aThreadRunsItsTasksSequentiallyEvenIfATaskBlocks() {
         var run =
                 run(
                                 machine -> {
@@ -234,7 +234,7 @@ class ProgramTest {
     }
 
     @Test
-    void aTaskThatIsDueCanBeCancelledAndPeriodsAreCounted() {
+    void scheduledTasksRunAfterTheirDelayUnlessCancelled() {
         var run =
                 run(
                                 machine -> {
@@ -259,7 +259,7 @@ class ProgramTest {
     }
 
     @Test
-    void keepsWhatIsOnItsDiskButNotWhatWasNotFlushed() {
+    void onlyFlushedWritesSurviveACrashAndNoneSurviveAWipe() {
         var run =
                 run(
                                 machine -> {
@@ -287,7 +287,7 @@ class ProgramTest {
     }
 
     @Test
-    void aDiskNeedsItsTimeAndLosesWhatItHasNotWrittenYet() {
+    void aFlushTakesTimeAndACrashDuringTheFlushLosesTheWrite() {
         var run =
                 run(
                                 machine -> {
@@ -322,7 +322,7 @@ class ProgramTest {
     }
 
     @Test
-    void programsSendEachOtherWhatTheyLike() {
+    void programsExchangeArbitraryMessages() {
         Main echo = machine -> machine.onMessage((from, what) -> machine.send(from, what + "!"));
         Main caller =
                 machine -> {
@@ -367,7 +367,7 @@ class ProgramTest {
     }
 
     @Test
-    void chanceIsThatOfTheSeed() {
+    void randomNumbersAreReproducibleAndDifferBetweenPrograms() {
         Main dice = machine -> say(machine.random().nextInt(1_000_000_000));
         var first = said(run(dice).until(1));
         assertThat(said(run(dice).until(1))).isEqualTo(first);
@@ -376,7 +376,7 @@ class ProgramTest {
     }
 
     @Test
-    void whatItThrowsEndsTheRun() {
+    void anUncaughtExceptionEndsTheRun() {
         var run =
                 run(_ -> {
                     throw new IllegalStateException("stumbled");

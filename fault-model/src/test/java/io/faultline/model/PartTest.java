@@ -83,7 +83,7 @@ class PartTest {
 
     /// The failure is declared at 6100, and the recovery takes 225 ms.
     @Test
-    void itsActorIsToldWhatItSubscribedToAndActs() {
+    void anActorOfACustomPartReactsToTheStatusChangesItSubscribedTo() {
         assertThat(crash().brief(NodeRestarted.class)).containsExactly("6325 NodeRestarted n1 2");
         assertThat(crash(new WatchdogSettings(Duration.ofMillis(20))).brief(NodeRestarted.class))
                 .containsExactly("6120 NodeRestarted n1 2");

@@ -31,7 +31,7 @@ class BrowserTest {
     }
 
     @Test
-    void aGoodPageHasNothingWrong() throws IOException {
+    void aValidPageHasNoErrorsRequestsClippedOrFaintText() throws IOException {
         try (var tab = show("<p>Fine</p><svg><rect width='90' height='20' fill='#fff'/></svg>")) {
             assertThat(tab.errors()).isEmpty();
             assertThat(tab.requests()).isEmpty();
@@ -41,7 +41,7 @@ class BrowserTest {
     }
 
     @Test
-    void errorsAndRequestsAreHeard() throws IOException {
+    void scriptErrorsAndNetworkRequestsAreCaptured() throws IOException {
         try (var tab =
                 show(
                         "<img src='http://nowhere.invalid/a.png'><script>throw new"
@@ -52,7 +52,7 @@ class BrowserTest {
     }
 
     @Test
-    void whatIsCutOffIsFound() throws IOException {
+    void clippedAndOverflowingTextIsDetected() throws IOException {
         try (var tab =
                 show(
                         "<p style='width: 2000px; text-align: right'>Too far</p><p style='width:"

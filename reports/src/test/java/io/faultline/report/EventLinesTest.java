@@ -43,7 +43,7 @@ class EventLinesTest {
             implements Observation {}
 
     @Test
-    void allThatObservationsCanHold() throws IOException {
+    void everyFieldTypeIsSerialisedAsByJackson() throws IOException {
         var everything =
                 new Everything(
                         TraceBuilder.P1,
@@ -66,7 +66,7 @@ class EventLinesTest {
     }
 
     @Test
-    void linesAcrossTheEndOfTheBufferAndLongerThanIt() throws IOException {
+    void linesThatCrossOrExceedTheBufferAreSerialisedAsByJackson() throws IOException {
         var trace = new TraceBuilder();
         for (int i = 0; i < 3000; i++) {
             trace.at(i, new FirstLeftOut(i, "x".repeat(i % 1000 == 0 ? 70_000 : i % 37)));

@@ -47,7 +47,7 @@ class EvidenceTest {
     }
 
     @Test
-    void aDuplicateShowsEveryLineThatMentionsItButNoLongerValue() {
+    void aDuplicateShowsEveryLineWithItsExactValueButNoPrefixMatches() {
         var evidence = evidence(ProgramTrace.duplicate().checked(DURABLE));
 
         assertThat(evidence.operations())
@@ -266,7 +266,7 @@ class EvidenceTest {
     }
 
     @Test
-    void ofSeveralWarningsTheOneIsFollowedThatAnotherHostHandledSinceTheMissingWrite() {
+    void relatedLinesFollowTheWarningThatAnotherHostHandledAfterTheMissingWrite() {
         var trace =
                 new ProgramTrace("db", "leader", "client").print(1, "leader", "INFO at 0x3000f");
         trace.print(100, "client", "call 1: add s x").print(101, "client", "call 1 returned");

@@ -35,7 +35,7 @@ class JUnitXmlTest {
     private static final Judgement HELD = judgement("never quorum-lost", Answer.HELD, "it is not");
 
     @Test
-    void theReasonStandsWhereEachServerLooksForIt() throws Exception {
+    void theFailureReasonIsInBothTheMessageAttributeAndTheElementText() throws Exception {
         var suite = read(REPLAY, judgement("no loss", Answer.VIOLATED, "3 < 4 & more"));
         var failure = (Element) suite.getElementsByTagName("failure").item(0);
         assertThat(failure.getAttribute("message")).isEqualTo("3 < 4 & more");
@@ -58,7 +58,7 @@ class JUnitXmlTest {
                 "./faultline run x --class-path HERE/a.jar --swarm --seed 1 | x --swarm --seed 1",
                 "again                                   | three-regions --seed 42",
             })
-    void runsOfOneBuildHaveNamesOfTheirOwnThatTheNextBuildKeeps(String replay, String name)
+    void classNamesAreUniquePerRunAndStableAcrossBuilds(String replay, String name)
             throws Exception {
         var here = Path.of("").toAbsolutePath().toString();
         var command =
@@ -81,7 +81,7 @@ class JUnitXmlTest {
     }
 
     @Test
-    void aTestCaseTakesAsLongAsItWasOpen() throws Exception {
+    void aTestCaseLastsUntilItsViolationOrTheEndOfTheRun() throws Exception {
         var trace = ThreeRegions.result().trace();
         int witness = trace.size() / 2;
         var violated =
@@ -101,7 +101,7 @@ class JUnitXmlTest {
 
     /// A parser refuses the others, even as references.
     @Test
-    void whateverIsInATextTheFileIsXml() throws Exception {
+    void specialAndControlCharactersStillGiveWellFormedXml() throws Exception {
         var text = new StringBuilder("ü€😀\ud800<&>\"']]>");
         IntStream.range(0, 0x20).forEach(text::appendCodePoint);
         text.appendCodePoint(0xFFFE).appendCodePoint(0xFFFF).append('.');

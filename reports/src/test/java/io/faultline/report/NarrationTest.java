@@ -58,7 +58,7 @@ class NarrationTest {
     }
 
     @Test
-    void partsOfSentencesAreLeftOutThatSayNothing() {
+    void emptyOrDefaultValuesAreOmittedFromSentences() {
         assertThat(said(new FaultHealed(3, "crash"))).isEqualTo("fault 3 ends: crash");
         assertThat(said(new FaultHealed(3, "crash", 2))).isEqualTo("fault 3 #2 ends: crash");
         assertThat(said(new RoundBroken(7, List.of()))).isEqualTo("barrier round 7 breaks");

@@ -15,13 +15,13 @@ class PortableFileNamesTest {
     @TempDir Path folder;
 
     @Test
-    void whatIsANameStaysAsItIs() {
+    void aValidFileNameIsUnchanged() {
         assertThat(new PortableFileNames().of("com.acme.Slow(than=5ms)"))
                 .isEqualTo("com.acme.Slow(than=5ms)");
     }
 
     @Test
-    void everyTextGetsAFileOfItsOwn() throws IOException {
+    void distinctStringsGetDistinctValidFileNames() throws IOException {
         var names = new PortableFileNames();
         var texts =
                 List.of(

@@ -122,7 +122,7 @@ class PossibleCausesTest {
 
     @ParameterizedTest
     @CsvSource({"1, true", "10, false"})
-    void aHostFallsSilentOnlyIfItsLinesKeptStepWithTheWrites(
+    void aHostIsReportedSilentOnlyIfItPreviouslyLoggedInStepWithTheWrites(
             int writesPerBurst, boolean isReported) {
         var trace = new ProgramTrace("worker", "client");
         for (int i = 0; i < 60; i++) {

@@ -40,7 +40,7 @@ class ReproNoteTest {
     }
 
     @Test
-    void theRunIsRepeatedFromAnyFolder() throws Exception {
+    void theNoteReproducesTheRunFromAnyDirectory() throws Exception {
         var note = note(home, results, "./faultline run 'my file.yaml' --seed 7");
         var expected = home + "\nrun\nmy file.yaml\n--seed\n7\n";
         assertThat(output(results, "sh", "repro.txt")).isEqualTo(expected);
@@ -53,7 +53,7 @@ class ReproNoteTest {
 
     /// Faultline that was started by its path is not there as `./faultline`.
     @Test
-    void aRunThatWasStartedElsewhereIsRepeatedThere() throws Exception {
+    void theNoteReproducesTheRunInItsOriginalWorkingDirectory() throws Exception {
         System.setProperty(Launcher.HOME, home.toString());
         var elsewhere = Files.createDirectory(folder.resolve("else where"));
         var note = note(elsewhere, elsewhere, "./faultline run mine.yaml --seed 7");
@@ -66,7 +66,7 @@ class ReproNoteTest {
     }
 
     @Test
-    void aCommandThatTheShellFindsIsCalledByItsName() throws IOException {
+    void aLauncherOnThePathIsInvokedByName() throws IOException {
         System.setProperty(Launcher.HOME, home.toString());
         System.setProperty(Launcher.COMMAND, "faultline");
         assertThat(Launcher.in(results, "./faultline run x")).isEqualTo("faultline run x");

@@ -58,7 +58,7 @@ class SuspectLinesTest {
     }
 
     @Test
-    void oneMessageWithAnotherRootCauseIsAnotherRecord() {
+    void aKnownMessageWithANewRootCauseIsASuspect() {
         var trace =
                 withFault()
                         .print(2000, "db", "ERROR cannot start")
@@ -96,7 +96,7 @@ class SuspectLinesTest {
     }
 
     @Test
-    void anUnseenMessageMeansNothingIfEveryRunHasSome() {
+    void anUnseenMessageIsNoSuspectIfEveryPassingRunHasUniqueMessages() {
         var passing = new PassingRuns();
         for (char c = 'g'; c <= 'z'; c++) {
             var trace =

@@ -24,7 +24,7 @@ class TermDefinitionsTest {
         "recovery.latency p99<10s, Time from FAILED to HEALTHY",
         "no-write-lost, No write is lost",
     })
-    void ourNamesHaveOne(String name, String beginning) {
+    void builtInCheckNamesHaveADefinition(String name, String beginning) {
         assertThat(MEANING.of(name))
                 .hasValueSatisfying(text ->
                         assertThat(text)
@@ -34,7 +34,7 @@ class TermDefinitionsTest {
 
     @ParameterizedTest
     @CsvSource({"faults took effect", "my.metric p99<1s", "''"})
-    void othersHaveNone(String name) {
+    void unknownNamesHaveNoDefinition(String name) {
         assertThat(MEANING.of(name)).isEmpty();
     }
 }

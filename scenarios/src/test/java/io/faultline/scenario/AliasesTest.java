@@ -227,7 +227,7 @@ class AliasesTest {
     }
 
     @Test
-    void aForwardedConnectionMeetsTheFaultsOfTheNetworkButNotThoseOfDns() {
+    void aForwardedConnectionIsAffectedByNetworkFaultsButNotByDnsFaults() {
         var run =
                 run(
                         "forward: { 5432: db }, " + calls(2, "localhost:5432"),
@@ -259,14 +259,14 @@ class AliasesTest {
                     forward: { 5432: 'db:x' }         | aliases: [a] | with ports from 1 to 65535; got the port 'x'
                     forward: { 70000: db }            | aliases: [a] | with ports from 1 to 65535; got the port '70000'
                     """)
-    void anInvalidNameIsRejectedWithItsPlace(String app, String db, String message) {
+    void anInvalidNameIsRejectedWithItsSourcePosition(String app, String db, String message) {
         assertThatThrownBy(() -> scenario(app, db, ROLES))
                 .hasMessageMatching("(?s)inline\\.yaml:[45]:\\d+: .*")
                 .hasMessageContaining(message);
     }
 
     @Test
-    void aProgramNamedWithDotsIsPointedToAliases() {
+    void theErrorForAProgramNameWithDotsSuggestsAnAlias() {
         assertThatThrownBy(() ->
                         InlineRuns.scenario(
                                 "programs: { api.example: { main: Stub } }\nphases: { chaos: 1s }"))
@@ -274,7 +274,7 @@ class AliasesTest {
     }
 
     @Test
-    void aClientThatWaitsInVainForAnAliasNamesTheHostThatHasExited() {
+    void aClientThatCannotConnectToAnAliasNamesTheHostThatExited() {
         var run =
                 run(
                         "aliases: [api.example]",

@@ -112,7 +112,7 @@ class ArrowsTest {
         "report, toolchain",
         "toolchain, scenario",
     })
-    void noModuleDependsOnOneThatStandsOnIt(String lower, String upper) {
+    void noModuleDependsOnAHigherLayer(String lower, String upper) {
         assertThat(CLASSES).anyMatch(it -> it.getPackageName().startsWith(ROOT + upper));
         noClasses()
                 .that()
@@ -126,7 +126,7 @@ class ArrowsTest {
     /// A simulated host has no other classes of Faultline than these and the patched JDK's.
     @ParameterizedTest
     @CsvSource({"substitute, substitute", "starter, starter", "driver, client"})
-    void guestCodeUsesOnlyWhatItsHostHas(String guest, String available) {
+    void guestCodeDependsOnlyOnClassesAvailableOnASimulatedHost(String guest, String available) {
         noClasses()
                 .that()
                 .resideInAPackage(ROOT + guest + "..")
@@ -150,7 +150,7 @@ class ArrowsTest {
     }
 
     @Test
-    void programSettingsBuildNothing() {
+    void programSettingsDoNotDependOnClassesThatBuildPrograms() {
         noClasses()
                 .that()
                 .belongToAnyOf(Programs.class, ProgramSettings.class)
@@ -167,7 +167,7 @@ class ArrowsTest {
 
     /// An absent `programs` section does not tell a model from adapters.
     @Test
-    void onlyTheScenarioDecidesWhatItTests() {
+    void onlyScenarioCallsItsProgramsAccessor() {
         noClasses()
                 .that()
                 .doNotBelongToAnyOf(Scenario.class)
@@ -188,14 +188,14 @@ class ArrowsTest {
     }
 
     @Test
-    void packagesHaveNoCyclesButThoseThatAreKnown() {
+    void packagesHaveNoCyclesExceptTheKnownOnes() {
         withoutCycles(KNOWN).check(CLASSES);
     }
 
     /// So the list has nothing that closes no cycle.
     @ParameterizedTest
     @MethodSource("known")
-    void everyKnownArrowClosesACycle(Arrow arrow) {
+    void everyKnownCyclicDependencyStillExistsAndClosesACycle(Arrow arrow) {
         assertThat(ARROWS.get(arrow.from()))
                 .as(arrow + " is gone, and has to leave the list")
                 .contains(arrow.to());

@@ -45,7 +45,7 @@ class AssignedIdsTest {
     }
 
     @Test
-    void earlierRowsAndThoseOfUnansweredWritesAreNoDuplicatesButALossIsFound() {
+    void preexistingRowsAndUnacknowledgedWritesAreNotDuplicatesButALossIsDetected() {
         run(Tenth.FAILS_AFTER_STORING, "", "").mustHold();
 
         assertVerdict(run(Tenth.DROPS, "", ""), Answer.VIOLATED, "shop is missing 1 write");
@@ -69,7 +69,8 @@ class AssignedIdsTest {
                     """)
     @Tag("slow")
     @Tag("programs")
-    void eachBehaviourGetsItsVerdict(Tenth tenth, String body, Answer answer, String text) {
+    void eachServerBehaviourGetsTheExpectedVerdict(
+            Tenth tenth, String body, Answer answer, String text) {
         assertVerdict(run(tenth, "body: ''", "body: " + body), answer, text);
     }
 

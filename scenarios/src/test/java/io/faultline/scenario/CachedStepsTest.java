@@ -86,7 +86,7 @@ class CachedStepsTest {
     }
 
     @Test
-    void whatAStepHasCommittedToPostgresSurvivesAPowerFailure() throws IOException {
+    void dataThatAStepCommittedToPostgresSurvivesAPowerFailure() throws IOException {
         ServerScenarios.assumeServer(ServiceKind.POSTGRES);
         var psql = "$(ls /usr/lib/postgresql/*/bin/psql | tail -n 1) -h db -U shop -Atqc ";
         InstalledPrograms.assume("psql");

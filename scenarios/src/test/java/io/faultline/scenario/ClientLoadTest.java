@@ -102,7 +102,7 @@ class ClientLoadTest {
     }
 
     @Test
-    void eachAttemptIsMeasuredAndDrawnWithItsTimeout(@TempDir Path folder) throws IOException {
+    void attemptLatencyIsMeasuredAndPlottedWithTheTimeout(@TempDir Path folder) throws IOException {
         var result =
                 run(
                         "cpu: { request: 20ms }",

@@ -49,7 +49,7 @@ class ClientLoginTest {
                     letters | "[a-z]+"                                    | FROM_ONE_ERROR
                     uuid    | "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}" | FROM_ONE_NEAREST
                     """)
-    void allWritesAreFoundAcrossLoginsAndPagesAndALossIsToo(
+    void writesAreVerifiedAcrossLoginsAndPaginationAndALossIsDetected(
             String id, String pattern, String paging) {
         var healthy = run(id, pattern, paging, NONE, LOGIN).mustHold();
         var lossy = run(id, pattern, paging, 13, LOGIN);

@@ -88,7 +88,7 @@ class CommandTest {
     }
 
     @Test
-    void aBinaryOfTheProjectRepeatsInAFreshJvm() throws IOException {
+    void aProjectBinaryHasTheSameMemoryMapInAFreshJvm() throws IOException {
         Files.copy(Path.of("/bin/cat"), project.resolve("own"));
         var scenario = sketch("{ command: [./own, /proc/self/maps] }").scenario();
         var printed = ServerScenarios.printed(Run.of(scenario, "", ""), "app");

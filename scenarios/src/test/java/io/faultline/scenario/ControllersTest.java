@@ -59,7 +59,8 @@ class ControllersTest {
                 "{ count: 0, view-judged: { state: 1 } }",
                 "{ count: 0, view-quorum-restored: {} }"
             })
-    void expectationsAreOfTheCoordinatorUnlessTheyNameAnotherOrUseAFormerName(String expected) {
+    void expectationsMatchTheCoordinatorUnlessTheyNameAControllerOrUseALegacyEventName(
+            String expected) {
         var judgements = run(NO_TRIGGER, expected).result().verdict().judgements();
 
         assertThat(judgements.getFirst().remark()).isEqualTo("as expected");
@@ -74,7 +75,8 @@ class ControllersTest {
                 "{ status-changed: { to: suspected }, by: B } | 4",
                 "{ view-quorum-lost: {} } | 4"
             })
-    void soAreTriggersOfFaults(String triggerAndSecond) {
+    void faultTriggersMatchTheCoordinatorUnlessTheyNameAControllerOrUseALegacyEventName(
+            String triggerAndSecond) {
         var parts = triggerAndSecond.split(" \\| ");
         var trace = run(parts[0], "{ count: 0, rejoined: {} }").result().trace();
 
@@ -88,7 +90,7 @@ class ControllersTest {
     }
 
     @Test
-    void aFormerNameIsWrittenAsItWasRead() {
+    void aLegacyEventNameIsPreservedWhenTheScenarioIsWritten() {
         var expected = "{ count: 5, view-changed: { to: suspected } }";
         var scenario =
                 new ScenarioParser(Judge.VOCABULARY)
@@ -102,7 +104,7 @@ class ControllersTest {
     }
 
     @Test
-    void whatWasSeenInsteadIsCalledByTheNameThatTheFileUses() {
+    void theClosestMatchIsReportedWithTheEventNameThatTheScenarioUses() {
         var judgements =
                 run(NO_TRIGGER, "{ by: A, view-changed: { partition: P0 } }")
                         .result()

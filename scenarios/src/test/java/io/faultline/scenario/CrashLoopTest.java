@@ -68,7 +68,8 @@ class CrashLoopTest {
                     exit 1            |                                                           | expect: { observed: [{ program-exited: { code: 1 } }] }
                     exit 1            |                                                           | faults: [{ at: 1500ms, for: 1ms, pause: { nodes: [app] } }]
                     """)
-    void aProgramThatMayStillBeTestedRunsOn(String steps, String others, String rest) {
+    void aRestartingProgramDoesNotEndTheRunWhileItCanStillBeTested(
+            String steps, String others, String rest) {
         assertThat(starts(run(steps, Objects.toString(others, ""), Objects.toString(rest, ""))))
                 .isGreaterThan(5);
     }

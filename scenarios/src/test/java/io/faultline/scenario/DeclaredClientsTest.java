@@ -337,7 +337,7 @@ class DeclaredClientsTest {
     @Test
     @Tag("slow")
     @Tag("programs")
-    void aFreshJvmRepeatsTheRun() {
+    void aFreshJvmReproducesTheRun() {
         var scenario =
                 scenario(
                         Flaw.NONE,

@@ -43,28 +43,28 @@ class EndlessRetriesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"timeout: 20s", "timeout: 20s, phaseFailure: 30%"})
-    void attemptsThatCanSucceedAreNone(String settings) {
+    void attemptsThatCanSucceedAreNotALivelock(String settings) {
         var result = run(SYSTEM, settings + ", attempts: unlimited" + STEADY, "10m");
 
         assertThat(result.verdict().exitCode()).isZero();
     }
 
     @Test
-    void aFewTimeoutsProveNothing() {
+    void aRunWithOnlyAFewTimeoutsIsInconclusive() {
         var result = run(SYSTEM, "timeout: 4s, attempts: 5000" + STEADY, "20s");
 
         assertThat(judgement(result, "never").answer()).isEqualTo(Answer.INCONCLUSIVE);
     }
 
     @Test
-    void unlimitedIsWrittenBackAsTheWord() {
+    void unlimitedAttemptsAreSerialisedAsTheKeyword() {
         var scenario = InlineRuns.scenario(SYSTEM, "attempts: unlimited", "1m");
 
         assertThat(ScenarioWriter.write(scenario)).contains("attempts: unlimited");
     }
 
     @Test
-    void anotherWordIsRefusedWithTheRightOne() {
+    void anInvalidAttemptsValueIsRejectedWithTheValidForms() {
         assertThatThrownBy(() -> InlineRuns.scenario(SYSTEM, "attempts: forever", "1m"))
                 .hasMessageContaining(
                         "'attempts' must be a whole number or unlimited; got 'forever'");

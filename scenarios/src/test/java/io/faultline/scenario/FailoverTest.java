@@ -28,7 +28,7 @@ class FailoverTest {
     }
 
     @Test
-    void aClientThatWaitsForAPausedReplicaViolatesIt() {
+    void aClientThatWaitsTooLongForAPausedReplicaViolatesFailover() {
         var pause = "{ at: 2s, for: 6s, pause: { nodes: [web1] } }";
 
         assertThat(failover("5s", pause).answer()).isEqualTo(Answer.VIOLATED);
@@ -51,12 +51,12 @@ class FailoverTest {
                 "{ at: 2s, for: 6s, pause: { nodes: [web1] } }, { at: 1s, for: 8s, slow-node: {"
                         + " nodes: [web2], factor: 2 } } | INCONCLUSIVE"
             })
-    void onlyTheLossOfOneReplicaAloneIsJudged(String faults, Answer answer) {
+    void failoverIsCheckedOnlyWhileExactlyOneReplicaIsLost(String faults, Answer answer) {
         assertThat(failover("5s", faults).answer()).isEqualTo(answer);
     }
 
     @Test
-    void itNeedsReplicas() {
+    void theFailoverCheckRequiresReplicas() {
         assertThatThrownBy(() ->
                         LoadedServers.scenario(
                                 "arguments: []",

@@ -102,19 +102,19 @@ class FailureLogTest {
                 "node,crashed_at,Recovered at\nn3,5,8\nn1,12.5,14\nn2,20,\n",
                 "Node,Down (ms),Duration [min]\nn3,5000,0.05\nn1,12500,0.025\nn2,20000,\n",
             })
-    void whatMeansTheSameIsReadTheSame(String csv) throws IOException {
+    void equivalentCsvFormatsYieldTheSameOutages(String csv) throws IOException {
         assertThat(outages(csv)).isEqualTo(CLEAN);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "UTF-16BE", "UTF-32", "windows-1252"})
-    void theEncodingIsFoundOut(String encoding) throws IOException {
+    void theEncodingIsDetected(String encoding) throws IOException {
         var csv = "node,down,up,why\nn3,5,8,Kühlung\nn1,12.5,14,\nn2,20,,\n";
         assertThat(outages(csv.getBytes(Charset.forName(encoding)), "log.csv")).isEqualTo(CLEAN);
     }
 
     @Test
-    void aTextOfWhichTheEncodingIsNotKnownIsNotGuessed() throws IOException {
+    void invalidUtf8IsRejectedUnlessAnEncodingIsSpecified() throws IOException {
         var csv = "node,down,up\nKöln,5,8\n".getBytes(StandardCharsets.ISO_8859_1);
         assertThat(outages(csv, "{ name: log.csv, encoding: ISO-8859-1, hosts: { Köln: n4 } }"))
                 .isEqualTo("n4 5s..8s");
@@ -143,7 +143,8 @@ class FailureLogTest {
                 "1119351240|1119351243|1119351247.5",
                 "1119351240000|1119351243000|1119351247500"
             })
-    void datesCountFromTheFirstOfThem(String down, String up, String later) throws IOException {
+    void datesAreRelativeToTheEarliestDate(String down, String up, String later)
+            throws IOException {
         var log = "node,down,up\nn3,%s,%s\nn1,%s,\n".formatted(down, up, later);
         assertThat(outages(log)).isEqualTo("n3 0ms..3s, n1 7500ms");
         assertThat(remarks)
@@ -151,7 +152,7 @@ class FailureLogTest {
     }
 
     @Test
-    void aLogMayBeginWhereTheScenarioSays() throws IOException {
+    void theStartSettingShiftsTheLogAndSkipsEarlierOutages() throws IOException {
         var log =
                 """
                 node,down,up
@@ -169,7 +170,7 @@ class FailureLogTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"00:00:05", "0:05", "soon", "21 Juin 2005"})
-    void howTimesAreWrittenIsSaidOnce(String time) throws IOException {
+    void aRepeatedTimeFormatErrorIsReportedOnce(String time) throws IOException {
         var log = "node,down,up\n" + "n3,%s,\n".formatted(time).repeat(3_000);
         assertThat(refusal(log, "log.csv"))
                 .singleElement()
@@ -207,7 +208,8 @@ class FailureLogTest {
                 "n3,5,8|no column is named 'node' or 'down'",
                 "node,down,up\\nn3,\"5,8\\nn1,6,7|log.csv:2:1: this line has 2 values"
             })
-    void whatMayMeanTwoThingsIsAsked(String log, String message) throws IOException {
+    void anAmbiguousOrMalformedLogIsRejectedWithTheReason(String log, String message)
+            throws IOException {
         assertThat(refusal(log.replace("\\n", "\n"), "log.csv"))
                 .singleElement()
                 .asString()
@@ -215,7 +217,7 @@ class FailureLogTest {
     }
 
     @Test
-    void hostsBecomeNodesInOrderOfAppearanceOrAsTheScenarioSays() throws IOException {
+    void hostsMapToNodesInOrderOfAppearanceOrByExplicitMapping() throws IOException {
         var log = "node,down,up\ndb-02,5,8\ndb-01,6,7\ndb-02,9,10\n";
         assertThat(outages(log)).isEqualTo("n0 5s..8s, n1 6s..7s, n0 9s..10s");
         assertThat(remarks)
@@ -235,13 +237,13 @@ class FailureLogTest {
     }
 
     @Test
-    void columnsThatMeanNothingAreNamedOnce() throws IOException {
+    void ignoredColumnsAreReportedOnce() throws IOException {
         outages("node,down,up,reason,ticket\nn3,5,8,disk,1\nn1,12,14,power,2\n");
         assertThat(remarks).containsExactly("log.csv: ignored the columns 'reason', 'ticket'");
     }
 
     @Test
-    void anOutageOfNoLengthIsLeftOutAndCounted() throws IOException {
+    void aZeroLengthOutageIsSkippedAndReported() throws IOException {
         var scenario =
                 read("node,down,up\nn3,5,5\nn1,6,7\n".getBytes(StandardCharsets.UTF_8), "log.csv");
         assertThat(remarks).containsExactly("log.csv: skipped 1 row of zero length");
@@ -251,7 +253,7 @@ class FailureLogTest {
     }
 
     @Test
-    void manyMistakesAreTwentyAndACount() throws IOException {
+    void onlyTheFirstTwentyErrorsAreListedAndTheRestAreCounted() throws IOException {
         var rows = new StringBuilder("node,down,up\n");
         for (int i = 0; i < 7_000; i++) {
             rows.append("n1,").append(i % 90 + 2).append(",1\n");
@@ -301,7 +303,7 @@ class FailureLogTest {
     }
 
     @Test
-    void theNameOfAColumnAndTheScenarioDoNotContradictEachOther() throws IOException {
+    void aColumnUnitThatContradictsTheScenarioIsRejected() throws IOException {
         assertThat(refusal("node,down_ms,up_ms\nn3,5,8\n", "{ name: log.csv, unit: us }"))
                 .containsExactly(
                         "log.csv: the column 'down_ms' is in ms, but the scenario says us; remove"
@@ -309,7 +311,7 @@ class FailureLogTest {
     }
 
     @Test
-    void anOutageThatLastsForEverHasNoEnd() throws IOException {
+    void anEndDateInTheYear9999MeansAPermanentOutage() throws IOException {
         assertThat(outages("node,down,up\nn3,2005-06-21 10:54,9999-12-31 23:59:59\n"))
                 .isEqualTo("n3 0ms");
     }

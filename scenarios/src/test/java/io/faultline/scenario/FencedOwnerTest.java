@@ -59,7 +59,7 @@ class FencedOwnerTest {
         "refuse-all, 44",
         "pause, 29"
     })
-    void anOwnerThatFencesItselfInTimeServesNothingWheneverTheCutEnds(String reaction, int until) {
+    void anOwnerThatFencesItselfInTimeIsSafeHoweverLongItIsIsolated(String reaction, int until) {
         var result = cutOff(noQuorum(reaction, 3), until);
 
         assertThat(answers(result)).containsExactly(Answer.HELD, Answer.HELD);
@@ -116,7 +116,7 @@ class FencedOwnerTest {
     }
 
     @Test
-    void aFenceEndsTheWritesThatAreLost() {
+    void fencingShortensTheWindowOfLostWrites() {
         double fenced = measured(cutOff(noQuorum("refuse-all", 3), 30), "writes.lost", Plain.MAX);
         double unfenced = measured(cutOff("", 30), "writes.lost", Plain.MAX);
 
@@ -132,7 +132,7 @@ class FencedOwnerTest {
     }
 
     @Test
-    void aFenceIsOverWhenOnlyAMilderReasonToStopIsLeft() {
+    void aFenceIsLiftedWhenOnlyAStepDownReactionRemains() {
         var members =
                 "members: { noQuorum: { reaction: refuse-all, silence: 3s },"
                         + " leaseOver: { reaction: step-down, lasts: 3s, renew: 1s } }";
@@ -144,12 +144,12 @@ class FencedOwnerTest {
 
     @ParameterizedTest
     @CsvSource({"none, VIOLATED", "epoch, HELD"})
-    void aPausedOwnerIsASecondOneUnlessItsEpochFencesIt(String fencing, Answer answer) {
+    void aPausedOwnerCausesASplitBrainUnlessItsEpochFencesIt(String fencing, Answer answer) {
         assertThat(answers(run(SYSTEM, fencing, "", 20, "pause"))).containsExactly(answer, answer);
     }
 
     @Test
-    void withoutBucketsAndClientsNothingIsKnownOfOwners() {
+    void theSplitBrainCheckIsInconclusiveWithoutBucketsAndClients() {
         var result =
                 run(
                         """

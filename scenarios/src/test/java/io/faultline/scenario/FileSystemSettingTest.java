@@ -43,7 +43,7 @@ class FileSystemSettingTest {
 
     @Test
     @Tag("quick")
-    void onlyPosixLosesTheNameOfASyncedFile() throws IOException {
+    void onlyThePosixFileSystemLosesTheDirectoryEntryOfASyncedFile() throws IOException {
         assertThat(afterCrashes("")).containsOnly("kept");
         assertThat(afterCrashes("fileSystem: posix")).contains("missing");
     }

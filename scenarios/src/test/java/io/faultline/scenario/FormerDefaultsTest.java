@@ -39,7 +39,7 @@ class FormerDefaultsTest {
 
     @ParameterizedTest
     @MethodSource("rows")
-    void aRowNamesASettingWhoseDefaultIsAnotherToday(FormerDefault row) {
+    void everyFormerDefaultNamesASettingThatIsNewOrHasADifferentDefaultNow(FormerDefault row) {
         var component =
                 Component.of(row.record()).stream()
                         .filter(it -> it.name().equals(row.key()))
@@ -58,7 +58,7 @@ class FormerDefaultsTest {
 
     @ParameterizedTest
     @MethodSource("valued")
-    void theManualHasIt(FormerDefault row) {
+    void theManualListsEveryFormerDefault(FormerDefault row) {
         var today =
                 Component.of(row.record()).stream()
                         .filter(it -> it.name().equals(row.key()))
@@ -76,7 +76,7 @@ class FormerDefaultsTest {
     }
 
     @Test
-    void anOldScenarioIsANewOneWithItsDefaultsWrittenOut() {
+    void aV1ScenarioEqualsAV2ScenarioWithTheFormerDefaultsMadeExplicit() {
         var old = read("apiVersion: faultline/v1\n" + REST);
 
         assertThat(old)
@@ -86,7 +86,7 @@ class FormerDefaultsTest {
     }
 
     @Test
-    void anOldScenarioHasNoNewSettings() {
+    void aV1ScenarioRejectsV2Settings() {
         assertThatThrownBy(
                         () -> read("apiVersion: faultline/v1\nexpect: { promises: all }\n" + REST))
                 .hasMessageContaining("2:11: 'promises' requires faultline/v2");
@@ -94,7 +94,7 @@ class FormerDefaultsTest {
 
     /// Recoveries of the first version started every machine.
     @Test
-    void aCrashWithoutAnEndThatIsToBeOverIsRemarked() {
+    void aV2ScenarioThatExpectsRecoveryFromAPermanentCrashGetsAWarning() {
         var crash =
                 REST
                         + "faults: [{ at: 1s, crash: { partitions: [P1] } }]\n"
@@ -116,7 +116,7 @@ class FormerDefaultsTest {
     }
 
     @Test
-    void aScenarioInJavaSaysWhichItIs() {
+    void aJavaScenarioUsesTheDefaultsOfItsApiVersion() {
         var any =
                 new Expectations(
                         List.of(),

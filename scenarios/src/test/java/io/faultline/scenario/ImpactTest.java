@@ -83,7 +83,7 @@ class ImpactTest {
     }
 
     @Test
-    void anOutageThatEndsWithItsFaultIsNoRecoveryTime() {
+    void anOutageThatEndsWithItsFaultIsNotReportedAsARecoveryTime() {
         var impact = impact(INERT + "faults: [{ at: 10500ms, for: 20s, crash: { nodes: [n1] } }]");
         assertThat(ImpactWording.table(impact).lines(9, ""))
                 .containsExactly(
@@ -128,7 +128,7 @@ class ImpactTest {
     }
 
     @Test
-    void ofOverlappingFaultsTheFirstIsChargedUntilItEnds() {
+    void anOutageIsAttributedToTheFirstOfOverlappingFaultsUntilThatFaultEnds() {
         var impact =
                 impact(
                         INERT
@@ -153,7 +153,7 @@ class ImpactTest {
 
     /// The node is down from 0 to 2 s, from 10 to 12 s, and so on.
     @Test
-    void aFlappingNodeIsNotChargedWithTheCrashThatFindsItDown() {
+    void aFlappingFaultIsNotChargedWithTheOutageOfAnOverlappingCrash() {
         var impact =
                 impact(
                         INERT

@@ -100,7 +100,7 @@ class InterruptedRecoveryTest {
 
     /// The cut link gives members different rings, so that two leaders hear each other.
     @Test
-    void rivalLeadersTakeTermsAtTheRateOfHeartbeatsAndNotOfTheNetwork() {
+    void rivalLeadersStartNewTermsAtTheHeartbeatRateNotAtNetworkSpeed() {
         var trace =
                 run(
                         scenario(

@@ -162,7 +162,7 @@ class LimitationsTest {
                 "{ observed: [{ program-exited: { code: 1 } }] }",
                 "{ never: [uncaught-exception] }"
             })
-    void noExpectationMakesSuchARunConclusive(String expect) throws IOException {
+    void aRunWithARefusedLibraryIsInconclusiveWhateverItExpects(String expect) throws IOException {
         assertLimited(run("prefs", "exits", "", expect), "set nativeLibraries: [prefs]");
     }
 

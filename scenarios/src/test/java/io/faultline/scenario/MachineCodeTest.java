@@ -78,7 +78,7 @@ class MachineCodeTest {
                 "read-counter",
                 "owner-dies"
             })
-    void aStepEndsAsOnLinux(String step) {
+    void spinLoopsAndLockWaitsTerminateAsOnLinux(String step) {
         var run = run("machine", step);
 
         assertThat(ServerScenarios.printed(run, "app")).containsExactly("ended");
@@ -86,7 +86,7 @@ class MachineCodeTest {
     }
 
     @Test
-    void aLoopThatCountsUnderAMutexGivesWayAfterTheSameNumberOfRoundsInEveryRun() {
+    void aPollingLoopUnderAMutexYieldsAfterADeterministicNumberOfIterations() {
         var first = ServerScenarios.printed(run("machine", "poll-under-mutex"), "app");
 
         assertThat(first)
@@ -96,7 +96,7 @@ class MachineCodeTest {
     }
 
     @Test
-    void anyOtherLoopThatCountsWhileItWaitsEndsAndIsNamed() {
+    void aBusyWaitThatCountsIterationsTerminatesAndIsNamedInTheSummary() {
         var run = run("machine", "count-while-waiting");
 
         assertThat(ServerScenarios.printed(run, "app")).containsExactly("ended");

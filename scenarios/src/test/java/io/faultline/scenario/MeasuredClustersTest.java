@@ -175,7 +175,7 @@ class MeasuredClustersTest {
 
     @ParameterizedTest
     @FieldSource("TRIALS")
-    void aPresetPredictsWhatWasMeasured(Trial trial) {
+    void aPresetPredictsTheMeasuredLatencyDistribution(Trial trial) {
         var fit = FITS.get(trial);
         assertThat(Math.abs(fit.difference(50))).isLessThan(MEDIAN);
         assertThat(Math.abs(fit.difference(90))).isLessThan(TAIL);
@@ -185,7 +185,7 @@ class MeasuredClustersTest {
     /// A time-out that is one fifth longer is told from the measured one, or the test would say
     /// little.
     @Test
-    void anotherTimeoutDoesNot() {
+    void aPresetWithADifferentTimeoutDoesNotFitTheMeasurements() {
         var trial = TRIALS.getFirst();
         var scenario =
                 new ScenarioParser(Judge.VOCABULARY)
@@ -201,7 +201,7 @@ class MeasuredClustersTest {
     }
 
     @Test
-    void thePageHasThem() {
+    void theCalibrationReadmeHasTheCurrentTableAndPlots() {
         var page = FOLDER.resolve("README.md");
         var text = Golden.read(page);
         var table =

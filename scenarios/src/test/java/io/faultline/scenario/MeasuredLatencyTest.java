@@ -98,7 +98,7 @@ class MeasuredLatencyTest {
                 "value,unit\\n2000,us\\n1,ms\\n9.5,ms|empirical(rtt.csv,ms)",
                 "host,latency_ms\\na,2\\nb,1\\nc,9.5\\nTotal,12.5|empirical(rtt.csv)"
             })
-    void aRowIsAValue(String csv, String text) throws IOException {
+    void eachCsvRowYieldsOneLatencySample(String csv, String text) throws IOException {
         write("rtt.csv", csv.replace("\\n", "\n").replace("\\r", "\r"));
         assertThat(latency(text)).isEqualTo(new Empirical(List.of(1e6, 2e6, 9.5e6)));
     }
@@ -128,13 +128,13 @@ class MeasuredLatencyTest {
     }
 
     @Test
-    void aSecondAndAHalfInNanosecondsIsNoTimeStamp() throws IOException {
+    void aLargeLatencyInNanosecondsIsNotMistakenForATimestamp() throws IOException {
         write("rtt.csv", "latency_ns\n1500000000\n");
         assertThat(latency("empirical(rtt.csv)")).isEqualTo(new Empirical(List.of(1.5e9)));
     }
 
     @Test
-    void aWorkbookIsCalledOneWhateverItsName() throws IOException {
+    void aWorkbookIsRecognisedAndRejectedEvenWithACsvExtension() throws IOException {
         Files.write(folder.resolve("rtt.csv"), new byte[] {'P', 'K', 3, 4, 20, 0, 6, 0});
         var message =
                 "rtt.csv is not text; it is a workbook or another ZIP archive; save the sheet as"
@@ -144,7 +144,7 @@ class MeasuredLatencyTest {
     }
 
     @Test
-    void aValueThatRecursIsKeptOnce() throws IOException {
+    void repeatedValuesAreStoredOnceWithACount() throws IOException {
         write("rtt.csv", "latency_ms\n" + "1\n".repeat(90_000) + "3\n".repeat(10_000));
         var latency = latency("empirical(rtt.csv)");
         assertThat(latency).isInstanceOf(Histogram.class);
@@ -158,7 +158,7 @@ class MeasuredLatencyTest {
     }
 
     @Test
-    void ofManyDifferentValuesTheLastDigitsAreLost() throws IOException {
+    void manyDistinctValuesAreRoundedIntoAHistogramWithinATenthOfAPercent() throws IOException {
         var rows = new StringBuilder("latency_us\n");
         for (int i = 1; i <= 50_000; i++) {
             rows.append(i).append("\n");
@@ -179,7 +179,7 @@ class MeasuredLatencyTest {
                 "Antwort von 1.1.1.1: Bytes=32 Zeit=%2$sms TTL=57",
                 "64 bytes from 1.1.1.1: seq=%d ttl=57 time=%s ms"
             })
-    void pingMeasuresThereAndBack(String line) throws IOException {
+    void pingRoundTripTimesAreHalved(String line) throws IOException {
         var text = new StringBuilder("PING 1.1.1.1 (1.1.1.1) 56(84) bytes of data.\n");
         for (int i = 0; i < 3; i++) {
             text.append(line.formatted(i, List.of("20", "22", "31").get(i))).append('\n');
@@ -193,7 +193,7 @@ class MeasuredLatencyTest {
     }
 
     @Test
-    void aLogOfHdrHistogramIsReadByItsOwnReader() throws IOException {
+    void anHdrHistogramLogIsReadWithAnExplicitUnitAndTag() throws IOException {
         log("plain.hlog", "");
         var latency = latency("empirical(plain.hlog,us)");
         assertThat(latency.min()).isEqualTo(1e6);
@@ -213,7 +213,8 @@ class MeasuredLatencyTest {
     /// As editors, shells and programs leave it that were killed or started again.
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16BE", "UTF-16LE"})
-    void aLogIsReadWholeHoweverItWasSaved(String encoding) throws IOException {
+    void anHdrHistogramLogIsReadFullyWithAnyEncodingOrLineEnding(String encoding)
+            throws IOException {
         log("plain.hlog", "");
         var text = Files.readString(folder.resolve("plain.hlog"));
         var expected = latency("empirical(plain.hlog,us)");
@@ -235,7 +236,7 @@ class MeasuredLatencyTest {
     }
 
     @Test
-    void ofALogThatIsCutOffAllWholeIntervalsCount() throws IOException {
+    void aTruncatedHdrHistogramLogKeepsAllCompleteIntervals() throws IOException {
         log("plain.hlog", "");
         var lines = Files.readAllLines(folder.resolve("plain.hlog"));
         write("first.hlog", lines.get(2));
@@ -270,7 +271,7 @@ class MeasuredLatencyTest {
     }
 
     @Test
-    void whatCannotBeReadIsSaidOnce() throws IOException {
+    void anInvalidLatencyFileIsRejectedWithASingleError() throws IOException {
         write("rtt.csv", "latency\n" + "12\n".repeat(5));
         assertThat(refusal("{ latency: empirical(rtt.csv) }"))
                 .isEqualTo(
@@ -340,14 +341,14 @@ class MeasuredLatencyTest {
     }
 
     @Test
-    void aListOfPairsIsNoMatrix() throws IOException {
+    void aListOfRegionPairsIsRejectedAsALatencyMatrix() throws IOException {
         write("pairs.csv", "from,to,ms\nWashington DC,\"Dallas, TX\",31\nWashington DC,=1+1,40\n");
         assertThat(refusal("{ roundTrips: { file: pairs.csv, unit: ms } }"))
                 .startsWith("pairs.csv: line 3 names two regions, 'Washington DC' and '=1+1'");
     }
 
     @Test
-    void aLogMayHaveFractions() throws IOException {
+    void anHdrHistogramLogMayHaveFractionalValues() throws IOException {
         var writer = new HistogramLogWriter(folder.resolve("fractions.hlog").toFile());
         var histogram = new DoubleHistogram(3);
         histogram.recordValue(0.5);
@@ -358,7 +359,7 @@ class MeasuredLatencyTest {
     }
 
     @Test
-    void aRoundTripOfZeroWasNotMeasured() throws IOException {
+    void aRoundTripOfZeroCountsAsNotMeasured() throws IOException {
         write(
                 "regions.csv",
                 "ms,Washington DC,\"Dallas, TX\"\nWashington DC,0,0\n\"Dallas, TX\",32,0");
@@ -373,7 +374,7 @@ class MeasuredLatencyTest {
 
     /// Each name is looked up once for its row and once for its column, and not for every cell.
     @Test
-    void aMatrixIsReadInTheTimeThatItsSizeTakes() throws IOException {
+    void readingAMatrixMakesALinearNumberOfRegionLookups() throws IOException {
         int[] looks = {0};
         var names = IntStream.range(0, 40).mapToObj(i -> "r" + i).toList();
         var counted =

@@ -57,7 +57,7 @@ class MuseumTest {
 
     @ParameterizedTest
     @MethodSource("tried")
-    void anIncidentGoesWrongAsItIsToldAndItsTwinDoesNot(IncidentReproduction exhibit) {
+    void anIncidentReproducesAsDescribedAndItsFixedVersionPasses(IncidentReproduction exhibit) {
         assertThat(exhibit.flaws(SEEDS)).isEmpty();
     }
 
@@ -74,7 +74,7 @@ class MuseumTest {
     /// It finds them without the twin, and the incident is over with them.
     @ParameterizedTest
     @MethodSource("advised")
-    void faultlineFindsTheSettingsThatHelpedOrOthersThatDo(
+    void theAdvisedCommandOfAnIncidentPrintsTheDocumentedFix(
             IncidentReproduction exhibit, @TempDir Path folder) {
         var advice = exhibit.incident().advice().orElseThrow();
         var words =
@@ -98,7 +98,7 @@ class MuseumTest {
 
     /// A test that could not fail would prove nothing.
     @Test
-    void whatIsNotAsToldIsSaid() {
+    void verificationReportsEachMismatchWithTheIncidentDescription() {
         var told = Museum.open().find("etcd-same-timeout");
         var other = Museum.open().find("mongodb-memory-server").incident();
         assertThat(new IncidentReproduction(told.name(), other).flaws(1))
@@ -112,12 +112,12 @@ class MuseumTest {
     /// `-Dgolden=write` writes the pages.
     @ParameterizedTest
     @MethodSource("exhibits")
-    void thePageOfAnIncidentSaysWhatItsRunsDo(IncidentReproduction exhibit) {
+    void thePageOfAnIncidentMatchesTheResultsOfItsRuns(IncidentReproduction exhibit) {
         golden(PAGES.resolve(exhibit.name() + ".md"), new IncidentPage(exhibit).text());
     }
 
     @Test
-    void allIncidentsHaveARowAndEveryScenarioOfThePackIsOfOne() {
+    void theIndexListsEveryIncidentAndEveryMuseumScenarioBelongsToAnIncident() {
         var file = PAGES.resolve("README.md");
         var rows =
                 exhibits().stream()
@@ -169,7 +169,7 @@ class MuseumTest {
     /// KnownDefectsTest runs them.
     @ParameterizedTest
     @MethodSource("defects")
-    void thePageOfADefectSaysWhatIsKnownOfIt(Map.Entry<String, Defect> entry) {
+    void thePageOfADefectMatchesItsGeneratedText(Map.Entry<String, Defect> entry) {
         golden(PAGES.resolve(entry.getKey() + ".md"), new DefectPage(entry.getValue()).text());
     }
 
@@ -188,7 +188,7 @@ class MuseumTest {
     }
 
     @Test
-    void theCommandVerifiesThoseThatAreNamed() {
+    void theMuseumCommandVerifiesANamedIncidentAndSuggestsAMisspeltName() {
         assertThat(printed(0, "museum", "verify", "cloudflare-etcd", "--seeds", "1"))
                 .isEqualTo(
                         """

@@ -53,7 +53,7 @@ faults: [{ every: 5s, for: 100ms, crash: { nodes: [app] } }]
     }
 
     @Test
-    void anExchangeOfTwoNamesIsAtomic() {
+    void anExchangeOfTwoDirectoryEntriesIsAtomic() {
         assertThat(outcomes.get("exchange")).containsExactlyInAnyOrder("kept", "lost");
     }
 }

@@ -124,7 +124,7 @@ class ObservabilityTest {
     }
 
     @Test
-    void forbiddingAnythingSaysWhatWasNotLookedFor() {
+    void neverAnythingListsTheChecksThatItCouldNotPerform() {
         var result =
                 run(
                         "app: %s, helper: %s"
@@ -160,7 +160,7 @@ class ObservabilityTest {
 
     /// A new check or metric that holds here must be added to the list, or made inconclusive.
     @Test
-    void ofAllChecksAndMetricsOnlyThoseOfTheSimulatorHoldOnASilentCommand() {
+    void onlyChecksThatTheSimulatorCanObserveHoldForASilentCommand() {
         var names = Judge.VOCABULARY;
 
         var result =

@@ -43,17 +43,17 @@ class OwnPauseTest {
     }
 
     @Test
-    void afterAPauseOfItsOwnAWatcherAccusesAllOthers() {
+    void aDetectorSuspectsAllOtherShardsAfterItsOwnPause() {
         assertThat(suspected("", "")).containsExactlyInAnyOrder("P0", "P1", "P2", "P3");
     }
 
     @Test
-    void aWatcherThatDistrustsItselfAccusesNone() {
+    void aDetectorThatAccountsForItsOwnPauseSuspectsNoShard() {
         assertThat(suspected(DISTRUST, "")).isEmpty();
     }
 
     @Test
-    void itFindsWhatCrashedMeanwhile() {
+    void aDetectorStillDetectsACrashThatHappenedDuringItsOwnPause() {
         assertThat(suspected(DISTRUST, CRASH)).containsExactly("P2");
     }
 }

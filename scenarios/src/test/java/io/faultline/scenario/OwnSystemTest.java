@@ -52,7 +52,7 @@ class OwnSystemTest {
     }
 
     @Test
-    void theOthersGoOnWhileOneFailsOver() {
+    void otherShardsKeepServingWhileOneShardFailsOver() {
         var result =
                 run(
                         FAIL_OVER
@@ -69,7 +69,7 @@ class OwnSystemTest {
     }
 
     @Test
-    void shardsThatLoseTheirZoneTakeOverAtOnceAndDoNotWaitForMachinesThatAreGone() {
+    void shardsOfAFailedZoneFailOverWithoutWaitingForItsNodes() {
         var result =
                 run(
                         FAIL_OVER
@@ -84,7 +84,7 @@ class OwnSystemTest {
     }
 
     @Test
-    void machinesWithoutPowerStayDownForAsLongAsItIsSaid() {
+    void crashedNodesStayDownUntilTheFaultEnds() {
         assertThat(
                         exitCode(
                                 """
@@ -98,7 +98,7 @@ class OwnSystemTest {
     }
 
     @Test
-    void aCrashThatNothingWouldNoticeProvesNothing() {
+    void aCrashWithoutAFailureDetectorIsInconclusive() {
         assertThat(
                         exitCode(
                                 """
@@ -110,7 +110,7 @@ class OwnSystemTest {
     }
 
     @Test
-    void allShardsOfAMachineFailTogetherSinceItIsOneMember() {
+    void allShardsOfACrashedNodeAreDeclaredFailedAtTheSameTime() {
         var failures = new ArrayList<SimTime>();
         var trace =
                 run("""
@@ -132,7 +132,7 @@ class OwnSystemTest {
     }
 
     @Test
-    void whoeverKillsFromOutsideDoesNotWaitInTheQueueOfABusyNode() {
+    void aHealthCheckKillsAnOverloadedNodeWithoutWaitingInItsQueue() {
         var result =
                 run(
                         """
@@ -148,7 +148,7 @@ class OwnSystemTest {
     }
 
     @Test
-    void aCheckpointWhoseTimeIsOverEndsTheJobWithIt() {
+    void aCheckpointTimeoutRestartsTheJobFromItsInitialState() {
         var trace =
                 run("""
                 topology: { partitions: 2 }
@@ -171,7 +171,7 @@ class OwnSystemTest {
     /// The next server stops when the last one is up, and that has no vote yet.
     @ParameterizedTest
     @ValueSource(strings = {"0s", "10s"})
-    void aRollingUpgradeLosesTheQuorumIfServersHaveToEarnTheirVotes(String probation) {
+    void aRollingUpgradeLosesTheQuorumIfRestartedServersAreOnProbation(String probation) {
         var verdict =
                 run(
                                 """

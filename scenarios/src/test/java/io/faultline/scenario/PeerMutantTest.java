@@ -82,13 +82,13 @@ class PeerMutantTest {
     }
 
     @Test
-    void theModelKeepsToAllLimits() {
+    void theUnmutatedModelViolatesNoCheck() {
         assertThat(MutantTest.violated(TWO_OF_FIVE_ARE_CUT_OFF)).isEmpty();
     }
 
     @ParameterizedTest
     @MethodSource("mutants")
-    void mutantIsNoticed(Mutant mutant) throws ReflectiveOperationException {
+    void eachMutantViolatesTheExpectedCheck(Mutant mutant) throws ReflectiveOperationException {
         assertThat(MutantTest.violated(TWO_OF_FIVE_ARE_CUT_OFF, model, List.of(mutant.mutation())))
                 .anyMatch(name -> name.startsWith(mutant.trips()));
     }

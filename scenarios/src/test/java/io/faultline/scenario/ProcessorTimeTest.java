@@ -68,7 +68,7 @@ class ProcessorTimeTest {
     @Test
     @Tag("slow")
     @Tag("programs")
-    void workStandsStillDuringAPause() {
+    void processingStallsDuringAPause() {
         var result =
                 loaded(
                         "cpu: { request: 300ms }",

@@ -200,7 +200,7 @@ class ProgramDiagnosesTest {
     }
 
     @Test
-    void aDiagnosisThatHasNothingToLookAtIsInconclusive() {
+    void aDiagnosisWithoutRelevantObservationsIsInconclusive() {
         var result =
                 InlineRuns.run(
                         "programs: { web: { main: %s } }\n"

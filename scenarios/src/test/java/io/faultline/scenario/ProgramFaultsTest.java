@@ -49,7 +49,8 @@ class ProgramFaultsTest {
                     dns-failure          | nodes: [n1]
                     idle-timeout         | nodes: [n1], idle: 30s
                     """)
-    void aModelRejectsWhatProgramsAccept(String kind, String settings) {
+    void connectionAndDnsFaultsAreAcceptedForProgramsButRejectedForModels(
+            String kind, String settings) {
         var faults = "faults: [{ at: 1s, for: 1s, %s: { %s } }]".formatted(kind, settings);
         assertThat(Kind.name(parse(PROGRAMS + faults).faults().getFirst().fault())).isEqualTo(kind);
         assertThatThrownBy(() -> parse(MODEL + faults))
@@ -67,7 +68,7 @@ class ProgramFaultsTest {
                 "dns-failure",
                 "idle-timeout"
             })
-    void onlyTheSwarmOfProgramsGeneratesIt(String kind) {
+    void aSwarmGeneratesConnectionAndDnsFaultsOnlyForPrograms(String kind) {
         var swarm = "swarm: { kinds: [%s] }".formatted(kind);
         var drawn = parse(PROGRAMS + swarm).withSeed(1).drawn();
         assertThat(drawn.faults()).map(it -> Kind.name(it.fault())).containsOnly(kind);
@@ -79,7 +80,7 @@ class ProgramFaultsTest {
     }
 
     @Test
-    void aPortMustExist() {
+    void aPortOutOfRangeIsRejected() {
         var faults = "faults: [{ at: 1s, connection-reset: { nodes: [n1], port: 70000 } }]";
         assertThatThrownBy(() -> parse(PROGRAMS + faults))
                 .hasMessageContaining("port must be between 1 and 65535; got 70000");

@@ -56,7 +56,7 @@ class ProgramRunTest {
     }
 
     @Test
-    void theyLiveInVirtualTime() {
+    void programsRunInVirtualTime() {
         var run = sketch().observed("{ count: 2, program-exited: { code: 3 } }").run();
         assertThat(printed(run, "one"))
                 .containsExactly("one 0", "one 1", "one 2", "one 3", "one 4", "one 5");
@@ -65,14 +65,14 @@ class ProgramRunTest {
     }
 
     @Test
-    void aCrashOfItsMachineEndsAProgramAndItStartsAgainWithIt() {
+    void aHostCrashEndsAProgramAndTheProgramRestartsWithTheHost() {
         var run = sketch().fault("{ at: 2500ms, for: 1s, crash: { nodes: [one] } }").run();
         assertThat(printed(run, "one"))
                 .containsExactly("one 0", "one 1", "one 2", "one 3", "one 4", "one 5");
     }
 
     @Test
-    void aProgramThatEndsByItselfIsStartedAgainWhereThatIsAskedFor() {
+    void aProgramThatExitsIsRestartedIfRestartAfterIsSet() {
         var run = sketch().with("programs.one.restartAfter", "2s").run();
         assertThat(printed(run, "one")).endsWith("one 5", "one 7", "one 9");
     }
@@ -90,7 +90,7 @@ class ProgramRunTest {
     }
 
     @Test
-    void whatTheySayIsObservedInOrder() {
+    void observationsOfBusyProgramsAreRecordedInTimeOrder() {
         var busy =
                 Scenario.v2("busy")
                         .with("programs.one.main", (Object) Busy.class.getName())
@@ -149,7 +149,7 @@ class ProgramRunTest {
     }
 
     @Test
-    void aFaultCanWaitUntilSoMuchHasArrived() {
+    void aFaultCanTriggerAfterAGivenNumberOfReceivedBytes() {
         var run =
                 Scenario.v2("upload")
                         .with("programs.server.main", (Object) Upload.class.getName())
@@ -189,7 +189,7 @@ class ProgramRunTest {
     }
 
     @Test
-    void aFaultFindsWhoPlaysARole() {
+    void aFaultCanTargetTheHostsThatHaveARole() {
         var run =
                 sketch().with("roles.late", "{ printed: /4/, until: /5/ }")
                         .fault("{ at: 4500ms, crash: { nodes: { role: late } } }")
@@ -208,7 +208,7 @@ class ProgramRunTest {
     }
 
     @Test
-    void aClassOfTheUsersCanSayWhoPlaysARole() {
+    void aCustomClassCanSelectTheHostsOfARole() {
         var role = Last.class.getName().replace("$", "$$");
         var run = sketch().fault("{ at: 1s, crash: { nodes: { role: " + role + " } } }").run();
         assertThat(run.result().trace().all(NodeCrashed.class).map(NodeCrashed::node))
@@ -216,7 +216,7 @@ class ProgramRunTest {
     }
 
     @Test
-    void aFaultCanWaitForALine() {
+    void aFaultCanTriggerOnAPrintedLine() {
         var fault =
                 """
                 { after: { by: one, printed: { line: "/e [3-4]$/" } }, for: 1s,

@@ -63,7 +63,7 @@ class ProgramSwarmTest {
     }
 
     @Test
-    void faultsNameOnlyHostsThatRunDuringChaosAndNoKindsOfMessages() {
+    void faultsTargetOnlyHostsThatRunDuringChaosAndNeverFilterByMessageKind() {
         assertThat(faults(SYSTEM, Map.of()).toString())
                 .contains("host1", "host4")
                 .doesNotContain("coordinator", "reader", "mode:", "role:")
@@ -177,7 +177,7 @@ class ProgramSwarmTest {
     }
 
     @Test
-    void aPlanIsAnOrdinaryScenario() {
+    void aScenarioWithGeneratedFaultsSurvivesARoundTrip() {
         var scenario = parse(SYSTEM, Map.of("swarm.faults", "100"));
         for (int seed = 1; seed <= 5; seed++) {
             var drawn = scenario.withSeed(seed).drawn();

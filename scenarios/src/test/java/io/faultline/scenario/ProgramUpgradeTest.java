@@ -83,7 +83,7 @@ class ProgramUpgradeTest {
     }
 
     @Test
-    void versionsSurviveBeingWritten() {
+    void programVersionsSurviveAScenarioRoundTrip() {
         var scenario = upgrade.scenario();
         var written = new Source("elsewhere", ScenarioWriter.write(scenario));
         assertThat(new ScenarioParser().parse(written, Map.of())).isEqualTo(scenario);

@@ -99,21 +99,21 @@ class ProgramsTest {
     }
 
     @Test
-    void manyMayReadAJarAtOnce() {
+    void aJarCanBeReadConcurrently() {
         var server = new MainClass("org.acme.Server", List.of(folder.resolve("lib/server.jar")));
         assertThat(IntStream.range(0, 2_000).parallel().mapToObj(_ -> server.mistake()))
                 .containsOnly(Optional.empty());
     }
 
     @Test
-    void theSystemConsistsOfThem() {
+    void theTopologyHasOneNodePerProgramAndNoShards() {
         assertThat(read(THREE).topology().nodeIds())
                 .containsExactly(new NodeId("zk1"), new NodeId("zk2"), new NodeId("zk3"));
         assertThat(read(THREE).topology().partitions()).isZero();
     }
 
     @Test
-    void whatIsNotSaidOfOneIsAsOfTheOneThatItIsLike() {
+    void aProgramInheritsUnspecifiedSettingsThroughLike() {
         var third = read(THREE).programs().orElseThrow().whole("zk3");
         assertThat(third.main()).contains("org.acme.Server");
         assertThat(third.arguments()).containsExactly(new Literal("zoo.cfg"), new Literal("7"));
@@ -128,7 +128,7 @@ class ProgramsTest {
     }
 
     @Test
-    void aProgramThatIsLikeASourceHasItsClassesToo() throws IOException {
+    void aProgramInheritsTheClassPathOfASourceFileProgramThroughLike() throws IOException {
         Files.writeString(folder.resolve("Job.java"), "class Job { static void main() {} }");
         var text =
                 """
@@ -145,7 +145,7 @@ class ProgramsTest {
     }
 
     @Test
-    void aJarMayNameItsClass() throws IOException {
+    void theMainClassMayComeFromTheJarManifest() throws IOException {
         var manifest = new Manifest();
         manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
         manifest.getMainAttributes().put(Attributes.Name.MAIN_CLASS, "org.acme.Server");
@@ -168,7 +168,7 @@ class ProgramsTest {
     }
 
     @Test
-    void aScenarioThatIsWrittenSaysTheSame() {
+    void aScenarioWithProgramsSurvivesARoundTrip() {
         var scenario = read(THREE);
         var written = new Source("elsewhere", ScenarioWriter.write(scenario));
         assertThat(new ScenarioParser().parse(written, Map.of())).isEqualTo(scenario);
@@ -186,7 +186,7 @@ class ProgramsTest {
                     """;
 
     @Test
-    void replicasAreHostsAndTheirProgramNamesThemAll() {
+    void eachReplicaIsAHostAndTheProgramNameSelectsAllReplicas() {
         var scenario = read(REPLICATED);
         assertThat(scenario.topology().nodeIds())
                 .map(NodeId::name)
@@ -197,7 +197,7 @@ class ProgramsTest {
     }
 
     @Test
-    void replicasThatCannotBeToldApartAreRefused() {
+    void ambiguousReplicaNamesAndInvalidReplicaCountsAreRejected() {
         refuses(
                 REPLICATED + "  zk2: { like: zk }",
                 "programs.yaml:6:3: programs: zk and zk2 both use the name zk2; rename one of"
@@ -212,7 +212,7 @@ class ProgramsTest {
     }
 
     @Test
-    void aProgramsOwnLibrariesAreCheckedWhereTheyAreWritten() {
+    void anInvalidLibraryOfAProgramIsReportedAtItsSourcePosition() {
         refuses(
                 REST
                         + "programs: { zk1: { main: SERVER, libraries: [zookeeper] }, b: { like:"
@@ -224,7 +224,7 @@ class ProgramsTest {
     }
 
     @Test
-    void aServiceHasNoCodeOfTheUsersAndASubstituteNoReplicas() {
+    void aServiceRejectsUserCodeAndMariaDbRejectsReplicas() {
         refuses(
                 REST + "programs: { zk1: { service: redis, main: A } }",
                 "programs.yaml:5:18: zk1: a service must not have main, arguments, before, project,"
@@ -236,7 +236,7 @@ class ProgramsTest {
     }
 
     @Test
-    void whatIsMissingIsNamedWithItsPlace() {
+    void aMissingDirectoryIsReportedAtItsSourcePosition() {
         refuses(
                 REST
                         + """
@@ -249,7 +249,7 @@ class ProgramsTest {
     }
 
     @Test
-    void classesThatCannotBeginAProgramAreNamed() throws IOException {
+    void anUnusableMainClassOrJarIsRejectedWithTheReason() throws IOException {
         var programs = REST + "programs: { classPath: lib/*, zk1: { main: ";
         refuses(
                 programs + "org.acme.Sever } }",
@@ -266,7 +266,7 @@ class ProgramsTest {
     }
 
     @Test
-    void whatIsWrongIsNamedWithItsPlace() {
+    void anInvalidSettingIsReportedAtItsSourcePosition() {
         refuses(
                 REST + "programs: { clasPath: lib/*, zk1: { main: SERVER } }",
                 "programs.yaml:5:13: unknown key 'clasPath'; 'programs' takes classPath, libraries,"

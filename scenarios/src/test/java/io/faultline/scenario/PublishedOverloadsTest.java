@@ -29,7 +29,7 @@ class PublishedOverloadsTest {
         "liveness-cascade, cascade,           patience, 20s",
         "etcd-quorum,      quorum-loss,       members,  5"
     })
-    void eachIsDiagnosedAndItsRemedyHolds(
+    void eachPublishedOverloadIsDiagnosedAndHoldsWithItsRemedy(
             String name, String diagnosis, String parameter, String remedy) {
         ServerScenarios.assumeSupervisor();
         InstalledPrograms.assume("gunicorn", "haproxy", "nginx", "etcd");

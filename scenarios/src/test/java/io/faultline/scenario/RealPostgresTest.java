@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 /// The one run of a real server in the default build.
 class RealPostgresTest {
     @Test
-    void itAdmitsAnyUserAndRecoversItsCommitsAfterAPowerFailure() {
+    void postgresAcceptsAnyUserAndRecoversItsCommitsAfterAPowerFailure() {
         var run =
                 ServerScenarios.of("postgres")
                         .with(

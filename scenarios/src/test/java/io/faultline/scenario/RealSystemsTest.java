@@ -102,7 +102,7 @@ class RealSystemsTest {
     /// heard nothing for 30 s.
     @ParameterizedTest
     @MethodSource("members")
-    void aMemberStopsAndReturnsAsItsRowSays(Row row) {
+    void aMemberStopsAndRejoinsAsDocumentedForEachSystem(Row row) {
         var fault =
                 row.fault.equals("cut off")
                         ? "isolation: { nodes: [n1] }"
@@ -139,7 +139,7 @@ class RealSystemsTest {
 
     @ParameterizedTest
     @MethodSource("brakes")
-    void recoveriesAreHeldBackAsTheirRowSays(BrakeRow row) {
+    void recoveriesAreThrottledAsDocumentedForEachSystem(BrakeRow row) {
         var trace =
                 run(
                         """
@@ -163,7 +163,7 @@ class RealSystemsTest {
     /// The range would prove little if all waits were alike.
     @ParameterizedTest
     @MethodSource("elections")
-    void anotherMemberLeadsWithinTheTimeThatItsRowSays(ElectionRow row) {
+    void aNewLeaderIsElectedWithinTheDocumentedTimeForEachSystem(ElectionRow row) {
         var waits = LongStream.rangeClosed(1, 20).map(seed -> withoutLeader(row, seed));
         var found = waits.summaryStatistics();
         long from = Durations.parse(row.from).toNanos();

@@ -62,7 +62,8 @@ class RecoveryMutantTest {
 
     @ParameterizedTest
     @MethodSource("mutants")
-    void mutantIsNoticedAndTheOriginalIsNot(Mutant mutant) throws ReflectiveOperationException {
+    void eachMutantViolatesExactlyItsChecksAndTheOriginalViolatesNone(Mutant mutant)
+            throws ReflectiveOperationException {
         assertThat(MutantTest.violated(ONE_OF_FIVE_FAILS)).isEmpty();
         assertThat(MutantTest.violated(ONE_OF_FIVE_FAILS, model, mutant.mutations()))
                 .containsExactlyInAnyOrder(mutant.trips());

@@ -47,12 +47,12 @@ class ReferenceTest {
 
     @ParameterizedTest
     @MethodSource("pages")
-    void aPageIsInTheManualAsItIsPrinted(ReferencePage page) {
+    void eachReferencePageInTheManualMatchesTheGeneratedMarkdown(ReferencePage page) {
         golden(page.name() + ".md", page.markdown());
     }
 
     @Test
-    void theIndexHasAllPagesAndThereIsNoOther() throws IOException {
+    void theIndexListsEveryPageAndTheDirectoryHasNoOtherPages() throws IOException {
         var rows =
                 pages().stream()
                         .map(page ->
@@ -94,7 +94,7 @@ class ReferenceTest {
     /// Whatever people can name has its meaning, and a setting also its type and its default.
     @ParameterizedTest
     @MethodSource("pages")
-    void nothingIsWithoutItsMeaning(ReferencePage page) {
+    void everyRowHasADescriptionAndEverySettingATypeAndDefault(ReferencePage page) {
         for (var section : page.sections()) {
             int range = section.columns().indexOf("Range");
             for (var row : section.rows()) {

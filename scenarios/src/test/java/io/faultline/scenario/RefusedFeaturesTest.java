@@ -44,7 +44,7 @@ expect: { observed: [{ printed: { line: broken }, count: 0 }] }
     }
 
     @Test
-    void aCallThatProgramsDoWithoutExcusesNothing() {
+    void aRefusedOptionalSystemCallDoesNotExcuseAViolation() {
         var run = run(PERF_EVENT_OPEN, "");
 
         assertThat(run.result().verdict().answer()).isEqualTo(Answer.VIOLATED);
@@ -52,7 +52,7 @@ expect: { observed: [{ printed: { line: broken }, count: 0 }] }
     }
 
     @Test
-    void anotherCallMakesTheViolationInconclusiveButNotInvisible() {
+    void aRefusedRequiredSystemCallMakesTheRunInconclusiveButTheViolationIsShown() {
         var run = run(SEMGET, "");
 
         assertThat(run.result().verdict().answer()).isEqualTo(Answer.INCONCLUSIVE);
@@ -66,7 +66,7 @@ expect: { observed: [{ printed: { line: broken }, count: 0 }] }
     }
 
     @Test
-    void anAllowedCallExcusesNothing() {
+    void aSystemCallListedInAllowUnsupportedDoesNotExcuseAViolation() {
         assertThat(run(SEMGET, "allowUnsupported: [semget]").result().verdict().answer())
                 .isEqualTo(Answer.VIOLATED);
         assertThat(

@@ -38,8 +38,8 @@ class RegionNamesTest {
     @CsvSource(
             delimiter = '|',
             value = {"P0|Washington DC", "P2|Dallas, TX", "P3|=1+1", "P5|Zürich: 1"})
-    void aThresholdMayNameAny(String partition, String region, @TempDir Path folder)
-            throws IOException {
+    void aThresholdMayNameARegionWithSpecialCharacters(
+            String partition, String region, @TempDir Path folder) throws IOException {
         var scenario =
                 new ScenarioParser(Judge.VOCABULARY)
                         .parse(new Source("x", SCENARIO.formatted(partition, region)), Map.of());

@@ -45,7 +45,7 @@ class RepeatedRunsTest {
     }
 
     @Test
-    void aThreadedTcpServerRepeats() {
+    void aThreadedTcpServerIsDeterministic() {
         var run =
                 repeated(
                         InlineRuns.scenario(
@@ -63,7 +63,7 @@ class RepeatedRunsTest {
     }
 
     @Test
-    void postgresRepeatsAndKeepsItsCommitsThroughAPowerFailure() {
+    void postgresIsDeterministicAndKeepsItsCommitsThroughAPowerFailure() {
         ServerScenarios.assumeServer(ServiceKind.POSTGRES);
 
         var run =
@@ -85,7 +85,7 @@ class RepeatedRunsTest {
 
     /// The kill falls between a commit and its response.
     @Test
-    void theCommandFindsTheBugOfThePythonExampleWithAnAimedFault() {
+    void aTriggeredFaultReproducesTheBugOfThePythonExampleIdenticallyInEveryRun() {
         var summaries =
                 Stream.generate(
                                 () -> {

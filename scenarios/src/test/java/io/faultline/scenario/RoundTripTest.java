@@ -144,7 +144,7 @@ class RoundTripTest {
     @TempDir Path folder;
 
     @Test
-    void textsOfProgramsSurvive() {
+    void arbitraryStringsInProgramSettingsSurviveARoundTrip() {
         var random = new Random(1);
         var drawn = Stream.generate(() -> text(random)).limit(DRAWS * 100L);
         var accepted = new AtomicInteger();
@@ -171,7 +171,7 @@ class RoundTripTest {
     /// parser then accepts must survive.
     @Test
     @Tag("slow")
-    void textsSurviveWhereverTheyAreAccepted() throws IOException {
+    void arbitraryStringsSurviveARoundTripInEverySettingThatAcceptsThem() throws IOException {
         var text = Files.readString(Path.of("src/test/resources/valid/everything.yaml"));
         var tree = YamlReader.read("", text, new Problems()).orElseThrow();
         var words = words(tree).distinct().toList();
@@ -194,7 +194,7 @@ class RoundTripTest {
     }
 
     @Test
-    void theCatalogueSurvivesWithTheFaultsThatSeedsDraw() {
+    void catalogueScenariosSurviveARoundTripWithAndWithoutGeneratedFaults() {
         var all = Catalogue.load().all();
         for (int i = 0; i < all.size(); i += STRIDE) {
             var source = all.get(i);

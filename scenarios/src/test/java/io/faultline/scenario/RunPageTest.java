@@ -71,7 +71,8 @@ class RunPageTest {
         "emergent/overload-cascade, 390, true",
         "failures/endless-election, 390, false",
     })
-    void nothingIsWrongWithThePage(String scenario, int width, boolean isDark) throws IOException {
+    void theReportRendersWithoutErrorsNetworkRequestsClippingOrLowContrast(
+            String scenario, int width, boolean isDark) throws IOException {
         try (var tab = browser.open(page(scenario), width, isDark)) {
             assertThat(tab.errors()).isEmpty();
             assertThat(tab.requests()).isEmpty();
@@ -93,7 +94,7 @@ class RunPageTest {
     }
 
     @Test
-    void aStretchIsZoomedIntoByMouseWheelTouchAndKeys() throws IOException {
+    void aTimeRangeCanBeZoomedByDraggingPinchingAndKeys() throws IOException {
         try (var tab = browser.open(page("three-regions"), WIDE, false)) {
             assertThat(range(tab)).startsWith("the whole run");
             tab.drag("#stage", 0.4, 0.6);
@@ -121,7 +122,7 @@ class RunPageTest {
     }
 
     @Test
-    void thePictureOfTheClusterFollowsTheCursorAndMovesIt() throws IOException {
+    void theClusterViewAndTheTimelineCursorStayInSync() throws IOException {
         try (var tab = browser.open(page("museum/redis-jepsen"), WIDE, false)) {
             assertThat(text(tab, "#cluster .cut")).isEqualTo("connected");
             tab.click("#cluster button[aria-label=\"Go to the next change\"]");
@@ -184,7 +185,7 @@ class RunPageTest {
     }
 
     @Test
-    void keysGoFromEventToEvent() throws IOException {
+    void arrowKeysStepBetweenEvents() throws IOException {
         try (var tab = browser.open(page("three-regions"), WIDE, false)) {
             tab.evaluate("document.querySelector('#stage').focus()");
             tab.press("ArrowRight");
@@ -214,7 +215,7 @@ class RunPageTest {
 
     /// Names of regions come from scenarios.
     @Test
-    void whatUsersWriteStaysText() throws IOException {
+    void markupInUserInputIsEscaped() throws IOException {
         var evil = "</script><img src=x onerror=alert(1)>";
         var text =
                 """

@@ -60,7 +60,8 @@ class ScenarioPathRewriterTest {
     }
 
     @Test
-    void theyNameWhatIsInTheProjectAsItIsSeenFromThem(@TempDir Path other) throws IOException {
+    void pathsInsideTheProjectAreWrittenRelativeToTheResultsDirectory(@TempDir Path other)
+            throws IOException {
         var scenario = read(SCENARIO, project);
         var results = Files.createDirectories(project.resolve("out/first"));
         var text = ScenarioPathRewriter.into(results, ScenarioWriter.write(scenario));
@@ -78,7 +79,8 @@ class ScenarioPathRewriterTest {
     }
 
     @Test
-    void movedOutOfItTheyWorkFromTheFolderOfTheProject(@TempDir Path other) throws IOException {
+    void resultsMovedOutOfTheProjectResolvePathsFromTheProjectDirectory(@TempDir Path other)
+            throws IOException {
         var scenario = read(SCENARIO, project);
         var results = project.resolveSibling("results");
         var text = ScenarioPathRewriter.into(results, ScenarioWriter.write(scenario));
@@ -88,8 +90,7 @@ class ScenarioPathRewriterTest {
     }
 
     @Test
-    void whatIsNeitherThereNorInTheWorkingDirectoryIsNamedWithTheRemedy(@TempDir Path other)
-            throws IOException {
+    void anUnresolvablePathIsReportedWithTheRemedy(@TempDir Path other) throws IOException {
         var results = Files.createDirectories(project.resolve("out/first"));
         var text =
                 ScenarioPathRewriter.into(results, ScenarioWriter.write(read(SCENARIO, project)));
@@ -107,7 +108,7 @@ class ScenarioPathRewriterTest {
     }
 
     @Test
-    void theyNameInFullWhatIsElsewhere(@TempDir Path other) throws IOException {
+    void pathsStayAbsoluteInResultsOutsideTheProject(@TempDir Path other) throws IOException {
         var scenario = read(SCENARIO, project);
         var written = ScenarioWriter.write(scenario);
         assertThat(ScenarioPathRewriter.into(other, written)).isEqualTo(written);

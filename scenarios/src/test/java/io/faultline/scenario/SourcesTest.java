@@ -30,7 +30,7 @@ class SourcesTest {
     /// Numbers are formatted by `%s`, or by a call that is given a locale; letters change case in a
     /// locale that is named.
     @Test
-    void noSourceFollowsTheLocaleOfTheMachine() throws IOException {
+    void noSourceFileDependsOnTheDefaultLocale() throws IOException {
         var compiler = ToolProvider.getSystemJavaCompiler();
         var followers = new ArrayList<String>();
         try (var files = compiler.getStandardFileManager(null, null, null);

@@ -33,7 +33,8 @@ class StalledDiskTest {
             """;
 
     @Test
-    void aMutantWhoseHeartbeatsDoNotWaitGoesOnToLead() throws ReflectiveOperationException {
+    void aMutantWhoseHeartbeatsIgnoreTheDiskStallViolatesTheCommitGapThreshold()
+            throws ReflectiveOperationException {
         assertThat(MutantTest.violated(STALL)).isEmpty();
         var mutations =
                 List.of(

@@ -66,7 +66,7 @@ class StartDateTest {
     }
 
     @Test
-    void aCertificateThatIsNotValidYetLeadsToTheSetting() throws IOException {
+    void aNotYetValidCertificateGetsAHintToSetTheStartDate() throws IOException {
         var program = "  app: { main: %s }\n".formatted(Client.class.getName());
         assertThat(LaunchedPrograms.run(directory, program).summary())
                 .contains("programs.startDate: 2026-07-01");

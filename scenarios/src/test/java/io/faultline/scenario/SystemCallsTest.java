@@ -63,7 +63,7 @@ class SystemCallsTest {
     }
 
     @Test
-    void observingThemDoesNotChangeTheRun() {
+    void observingSystemCallsDoesNotChangeTheRun() {
         var plain = run(Map.of());
         var observed = run(Map.of("observe.systemCalls", "true"));
 
@@ -93,7 +93,7 @@ class SystemCallsTest {
     }
 
     @Test
-    void aFaultCanStrikeDuringAnFsync() {
+    void aFaultCanBeInjectedDuringAnFsync() {
         var run =
                 run(
                         Map.of(

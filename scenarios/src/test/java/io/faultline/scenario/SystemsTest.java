@@ -35,7 +35,7 @@ class SystemsTest {
     }
 
     @Test
-    void allAreOnThePageAndAreShort() {
+    void everySystemScenarioIsListedInThePresetsGuideAndIsUnderThirtyLines() {
         var page = Golden.read(Path.of("../docs/guide/presets.md"));
         assertThat(names()).hasSize(5);
         for (var name : names()) {
@@ -48,13 +48,13 @@ class SystemsTest {
 
     @ParameterizedTest
     @MethodSource("tried")
-    void whatThePageSaysHolds(String name) {
+    void everySystemScenarioMeetsItsExpectations(String name) {
         assertThat(exitCode(name, Map.of())).isZero();
     }
 
     /// Negative control: a system that waits for half a minute.
     @Test
-    void aMorePatientSystemIsNotThatFast() {
+    void kafkaWithLongerDetectorTimeoutsMissesItsThreshold() {
         var patient =
                 Map.of("protocol.detector.suspect", "30s", "protocol.detector.failure", "30s");
         assertThat(exitCode("systems/kafka", patient)).isEqualTo(4);

@@ -270,7 +270,7 @@ class ThreadFailuresTest {
     }
 
     @Test
-    void aModelCannotForbidWhatOnlyProgramsDo() {
+    void aModelScenarioCannotForbidThreadDeadlocks() {
         assertThatExceptionOfType(ScenarioException.class)
                 .isThrownBy(() ->
                         Scenario.v2("model")

@@ -37,7 +37,7 @@ class ThroughputNoiseTest {
 
     @ParameterizedTest
     @CsvSource({"3, 40s, 10m", "20, 4s, 2m"})
-    void chanceAloneViolatesAtMostOneRunInFiveHundred(int rate, String warmup, String quiet) {
+    void randomNoiseAloneViolatesAtMostOneRunInFiveHundred(int rate, String warmup, String quiet) {
         var answers =
                 IntStream.rangeClosed(1, SEEDS)
                         .mapToObj(seed -> run(SYSTEM, seed, rate, warmup, quiet, BLIP))

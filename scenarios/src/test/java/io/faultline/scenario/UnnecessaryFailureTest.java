@@ -37,7 +37,7 @@ class UnnecessaryFailureTest {
                 "{ at: 1s, restart: { nodes: [n1], takes: 1s } }",
                 "{ during: 1s..2s, isolation: { nodes: [n1] } }"
             })
-    void whoIsBackByItselfBeforeItsRecoveryIsOverNeedNotHaveFailed(String stall) {
+    void aShardThatReturnsByItselfBeforeRecoveryEndsIsAnUnnecessaryFailure(String stall) {
         var result = run(SYSTEM.formatted(stall) + NAMED);
 
         assertThat(count(result, "unnecessary.failures")).isOne();
@@ -59,7 +59,7 @@ class UnnecessaryFailureTest {
                 "{ during: 1s..1800ms, pause: { nodes: [n1] } }",
                 "{ at: 1s, crash: { nodes: [n1] } }"
             })
-    void whoIsBackBeforeItFailsOrNeedsItsRecoveryIsNoCaseOfIt(String fault) {
+    void aShardThatReturnsInTimeOrNeedsRecoveryIsNotAnUnnecessaryFailure(String fault) {
         var result = run(SYSTEM.formatted(fault) + NAMED);
 
         assertThat(count(result, "unnecessary.failures")).isZero();
@@ -68,7 +68,7 @@ class UnnecessaryFailureTest {
 
     /// P1 and P4 share a node. The recovery of the one, which goes first, starts it for both.
     @Test
-    void whoIsBackByTheRecoveryOfANeighbourIsNotBackByItself() {
+    void aShardRestoredByTheRecoveryOfAColocatedShardIsNotAnUnnecessaryFailure() {
         var result =
                 run(
                         SYSTEM.formatted("{ at: 1s, crash: { nodes: [n1] } }")
@@ -84,7 +84,7 @@ class UnnecessaryFailureTest {
     }
 
     @Test
-    void aScenarioThatDoesNotNameThePromiseIsNotJudgedByIt() {
+    void anUnnecessaryFailureIsAViolationOnlyIfTheScenarioRequiresTheGuarantee() {
         var result = run(SYSTEM.formatted(PAUSE));
 
         assertThat(count(result, "unnecessary.failures")).isOne();

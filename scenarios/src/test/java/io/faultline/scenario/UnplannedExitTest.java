@@ -47,7 +47,7 @@ class UnplannedExitTest {
         "'never: [anything], tolerates: [unplanned-exit]', 0",
         "'never: [anything], observed: [{ program-exited: { code: 3 } }]', 0"
     })
-    void aScenarioCanForbidOrAcceptIt(String expect, int exitCode) {
+    void aScenarioCanForbidOrAcceptAnUnplannedExit(String expect, int exitCode) {
         assertThat(failing(expect).result().verdict().exitCode()).isEqualTo(exitCode);
     }
 

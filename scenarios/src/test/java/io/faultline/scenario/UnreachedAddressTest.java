@@ -74,7 +74,7 @@ class UnreachedAddressTest {
     }
 
     @Test
-    void forbiddingAnythingFailsOnItButNotOnAnAddressThatWasReached() {
+    void neverAnythingIsViolatedByAnUnreachedAddressButNotByAReachedOne() {
         assertThat(run("'db:1'", "expect: { never: [anything] }").summary())
                 .startsWith("VIOLATED (SAFETY)  inline: never unreached-address");
         assertThat(run("'db:5432'", "expect: { never: [anything] }").summary())
@@ -98,7 +98,7 @@ class UnreachedAddressTest {
     }
 
     @Test
-    void theLookupsAndDatagramsOfACommandCountToo() {
+    void failedDnsLookupsAndUdpDatagramsOfACommandCountAsUnreached() {
         ServerScenarios.assumeSupervisor();
 
         var result =

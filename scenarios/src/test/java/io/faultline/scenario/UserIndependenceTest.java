@@ -43,7 +43,7 @@ class UserIndependenceTest {
     }
 
     @Test
-    void theUmaskAndTimeOfACheckoutDoNotShow() throws IOException {
+    void theUmaskAndModificationTimesOfACheckoutAreInvisibleToPrograms() throws IOException {
         write("open/data", "", "rw-rw-r--");
         write("open/node_modules/a", "", "rw-rw-r--");
         write("closed/data", "", "rw-------");
@@ -55,7 +55,7 @@ class UserIndependenceTest {
     }
 
     @Test
-    void anInstallationHasAFixedNameAndItsRealOneLeadsThere() throws IOException {
+    void anInstalledToolHasAFixedPathAndItsRealPathResolvesToThatPath() throws IOException {
         var home = place.toRealPath().resolve("tools/tool-1.0");
         write(
                 "tools/tool-1.0/bin/tool",
@@ -72,7 +72,7 @@ class UserIndependenceTest {
     }
 
     @Test
-    void notEvenRootPassesADirectoryWithoutSearchPermission() throws IOException {
+    void evenRootCannotTraverseADirectoryWithoutSearchPermission() throws IOException {
         assertThat(
                         shell(
                                 "project",

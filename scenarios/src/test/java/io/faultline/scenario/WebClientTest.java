@@ -108,7 +108,7 @@ class WebClientTest {
                     """)
     @Tag("slow")
     @Tag("programs")
-    void aClientThatGetsNowhereIsInconclusiveWithTheReason(
+    void aClientThatMakesNoProgressIsInconclusiveWithTheReason(
             String http, String write, String list, String reason) {
         var run = run(HEALTHY, http, write, list);
 

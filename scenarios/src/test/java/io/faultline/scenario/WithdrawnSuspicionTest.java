@@ -34,7 +34,7 @@ class WithdrawnSuspicionTest {
             """;
 
     @Test
-    void everySuspicionHasALatencyAndTheDetectionTimeIsThatOfTheLast() {
+    void everySuspicionHasALatencyButOnlyTheLastCountsAsTheDetection() {
         var scenario =
                 new ScenarioParser(Judge.VOCABULARY)
                         .parse(new Source("late-heartbeat.yaml", SCENARIO), Map.of());

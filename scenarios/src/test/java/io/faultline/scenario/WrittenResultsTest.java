@@ -44,7 +44,7 @@ class WrittenResultsTest {
     @TempDir private Path folder;
 
     @Test
-    void runsWriteWhatTheyWrote() throws IOException {
+    void theOutputOfEachScenarioMatchesItsGoldenHashes() throws IOException {
         var sources = new ArrayList<>(sources().entrySet());
         var some = sources.stream().filter(it -> sources.indexOf(it) % EVERY == 0).toList();
         var now = new TreeMap<String, String>();

@@ -25,7 +25,7 @@ class ZooKeeperTest {
 
     @Test
     @Tag("systems")
-    void whateverTheSeedClientsGoOnAndNoEntryIsMadeTwice() {
+    void clientsMakeProgressAndNoEntryIsCreatedTwiceForEachSeed() {
         LongStream.rangeClosed(1, Boolean.getBoolean("validation") ? 4 : 1)
                 .mapToObj(seed -> Run.of(example.withSeed(seed), "", ""))
                 .forEach(run -> {

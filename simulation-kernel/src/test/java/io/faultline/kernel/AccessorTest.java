@@ -21,7 +21,7 @@ class AccessorTest {
     }
 
     @Test
-    void valuesAreTheSameBeforeAndAfterCodeIsMadeForThem() {
+    void valuesAreTheSameBeforeAndAfterAccessorCodeIsGenerated() {
         var accessors = Accessor.of(Reading.class);
         for (int i = 0; i <= Accessor.OFTEN; i++) {
             var reading = new Reading(-i, Long.MIN_VALUE + i, i % 2 == 0, i / 8.0, "n" + i);
@@ -34,7 +34,7 @@ class AccessorTest {
     }
 
     @Test
-    void onlyTheDeclaredValueOfAComponentIsUsual() {
+    void onlyTheValueInTheUsuallyAnnotationCountsAsUsual() {
         var number = Accessor.of(Attempt.class).getFirst();
         var delay = Accessor.of(Attempt.class).getLast();
 
@@ -44,7 +44,7 @@ class AccessorTest {
     }
 
     @Test
-    void whatARecordThrowsIsNotWrapped() {
+    void anExceptionFromARecordAccessorIsNotWrapped() {
         var word = Accessor.of(Secret.class).getFirst();
 
         assertThatThrownBy(() -> word.value(new Secret("x")))
@@ -53,7 +53,7 @@ class AccessorTest {
     }
 
     @Test
-    void otherClassesAreRefused() {
+    void aClassThatIsNotARecordIsRefused() {
         assertThatThrownBy(() -> Accessor.of(String.class))
                 .hasMessage("java.lang.String is not a record");
     }

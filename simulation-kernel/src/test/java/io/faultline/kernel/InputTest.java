@@ -78,7 +78,7 @@ class InputTest {
     }
 
     @Test
-    void aPacedRunReceivesWhatIsSentBetweenTwoSlices() {
+    void aPacedRunReceivesInputBetweenTimeSlices() {
         pace(Map.of(12 * MS, 1, 13 * MS, 2, 41 * MS, 9)).runUntil(simulation, ms(100), orders);
         assertThat(orders.received())
                 .containsExactly(
@@ -93,7 +93,7 @@ class InputTest {
     }
 
     @Test
-    void whatIsSentTooLateIsReceivedByTheNextPartOfTheRun() {
+    void inputSentAtTheEndOfARunIsReceivedWhenTheRunContinues() {
         var pace = pace(Map.of(20 * MS, 1));
         pace.runUntil(simulation, ms(20), orders);
         assertThat(orders.received()).isEmpty();
@@ -102,7 +102,7 @@ class InputTest {
     }
 
     @Test
-    void anotherRunWithTheSameInputDoesTheSame() {
+    void replayingTheRecordedInputReproducesTheRun() {
         var live =
                 pace(Map.of(12 * MS, 1, 13 * MS, 2, 41 * MS, 9))
                         .runUntil(simulation, ms(100), orders);
@@ -122,7 +122,7 @@ class InputTest {
     }
 
     @Test
-    void aRunThatBreaksDownSaysThatTheSeedAloneDoesNotRepeatIt() {
+    void aFailedRunReportsThatItsReplayNeedsTheRecordedInput() {
         var pace = pace(Map.of(12 * MS, 1, 41 * MS, -9));
         assertThatThrownBy(() -> pace.runUntil(simulation, ms(100), orders))
                 .hasMessageEndingWith(

@@ -68,7 +68,7 @@ class ResidentThreadTest {
     }
 
     @Test
-    void itRunsTheEventsOfLaterRunsAndTheTasksBetweenThem() {
+    void theResidentThreadRunsTheEventsOfLaterRunsAndTheTasksBetweenThem() {
         at(1, this::use);
         at(20, this::use);
 
@@ -84,7 +84,7 @@ class ResidentThreadTest {
     }
 
     @Test
-    void itRunsTasksWhileAnEventPinsItAndTakesTheEventsBackAfterwards() {
+    void aPinnedResidentThreadStillRunsTasksAndResumesEventsAfterwards() {
         at(1, this::use);
         pin(2, 20);
         at(3, this::use);

@@ -44,7 +44,7 @@ class SpilledLinesTest {
     }
 
     @Test
-    void everyWayOfReadingGivesWhatWasWritten() {
+    void everyReadMethodReturnsTheWrittenLines() {
         write();
 
         assertThat(trace.entries()).isEqualTo(written);

@@ -42,7 +42,7 @@ class TraceTest {
     }
 
     @Test
-    void everyWayOfReadingGivesWhatWasWritten() {
+    void everyReadMethodReturnsTheWrittenEntries() {
         var written = write(MANY);
 
         assertThat(trace.size()).isEqualTo(MANY);
@@ -54,7 +54,7 @@ class TraceTest {
     }
 
     @Test
-    void aReaderSeesWhatIsWrittenMeanwhile() {
+    void anIteratorSeesEntriesAppendedAfterItsCreation() {
         var reader = trace.iterator();
         assertThat(reader.hasNext()).isFalse();
         assertThatThrownBy(reader::next).isInstanceOf(NoSuchElementException.class);
@@ -63,7 +63,7 @@ class TraceTest {
     }
 
     @Test
-    void readersOfSomeKindsSeeAllOfThose() {
+    void filteringByTypeReturnsEveryEntryOfThoseTypes() {
         write(MANY);
         assertThat(trace.only(Marked.class)).isEmpty();
         for (int i = 0; i < 300; i++) {
@@ -90,7 +90,7 @@ class TraceTest {
     }
 
     @Test
-    void readersThatLeaveOutAKindSeeAllOthers() {
+    void excludingATypeReturnsAllOtherEntries() {
         add(0, new Named("first"));
         add(0, new Numbered(1));
         assertThat(trace.except(Numbered.class)).extracting(Trace.Entry::index).containsExactly(0);
@@ -111,7 +111,7 @@ class TraceTest {
     }
 
     @Test
-    void anInstantEndsWithItsLastEntry() {
+    void lastAtTimeOfReturnsTheLastEntryWithTheSameTime() {
         add(0, new Numbered(0));
         add(7, new Numbered(1));
         add(7, new Numbered(2));
@@ -132,7 +132,7 @@ class TraceTest {
     }
 
     @Test
-    void equalObservationsTakeMemoryOnce() {
+    void equalObservationsShareOneInstance() {
         write(5);
         assertThat(trace.get(MANY - 1).what()).isSameAs(trace.get(MANY - 6).what());
         assertThat(trace.get(MANY - 2).what()).isNotEqualTo(trace.get(MANY - 1).what());

@@ -37,7 +37,7 @@ class LostPartitionTest {
     }
 
     @Test
-    void threeOfFiveAreTooMany() {
+    void crashingThreeOfFiveShardsFailsTheExpectations() {
         var more = LOST_PARTITION.fault("{ during: 5s..20s, crash: { partitions: [P2, P3] } }");
         assertThat(more.run().held()).isFalse();
     }

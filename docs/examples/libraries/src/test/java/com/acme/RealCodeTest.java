@@ -60,7 +60,7 @@ class RealCodeTest {
                 "during: 5s..14s, isolation: { %s, direction: in }",
                 "during: 5s..10s, pause: { %s }"
             })
-    void aRaftGroupReplacesALeaderThatItLoses(String fault) {
+    void aRaftGroupReplacesALostLeader(String fault) {
         var leader = "nodes: { role: io.faultline.model.program.Plays(role=leader) }";
         var run =
                 sketch("raft")
@@ -85,7 +85,7 @@ class RealCodeTest {
                 "isolation: { nodes: [n0], direction: out }",
                 "pause: { nodes: [n0] }"
             })
-    void aClientOfGrpcIsToldThatItsDeadlineIsOver(String fault) {
+    void aGrpcClientGetsDeadlineExceededDuringAFault(String fault) {
         var run = sketch("grpc").fault("{ during: 5s..10s, " + fault + " }").run();
         assertThat(observed(run, "Ignored"))
                 .isNotEmpty()
@@ -104,7 +104,7 @@ class RealCodeTest {
                 "during: 5s..10s, pause: { nodes: [n2] } | 0"
             })
     @Tag("slow")
-    void membersOfAClusterFindOutWhoIsGone(String fault, int removals) {
+    void aSwimClusterRemovesALostMemberButNotABrieflyPausedOne(String fault, int removals) {
         var run =
                 sketch("swim")
                         .with("phases", "{ warmup: 5s, chaos: 40s }")
@@ -129,7 +129,7 @@ class RealCodeTest {
     }
 
     @Test
-    void whoForgetsItsVoteLosesWrites() {
+    void aRaftNodeThatDoesNotPersistItsVoteCanLoseWrites() {
         var forgetful = Sketch.of(Source.of(Path.of("forgotten-vote.yaml")));
         assertThat(LongStream.of(10, 18, 28).anyMatch(seed -> !forgetful.run(seed).held()))
                 .isTrue();
@@ -154,7 +154,7 @@ class RealCodeTest {
     }
 
     @Test
-    void aProgramThatStartsAnotherEndsTheRunWithTheLine() throws IOException {
+    void startingASubprocessEndsTheRunAndReportsTheSourceLine() throws IOException {
         var file = folder.resolve("starts.yaml");
         Files.writeString(
                 file,

@@ -56,7 +56,8 @@ class BucketMapTest {
     /// on one node.
     @ParameterizedTest
     @CsvSource({"5, 5, 1", "5, 7, 2", "5, 64, 4", "12, 100, 2", "1, 3, 0"})
-    void atTheStartPartitionsOwnTheirEntitiesInBuckets(int partitions, int count, int replicas) {
+    void bucketsAreInitiallyBalancedAndHoldAllEntitiesOfEachShard(
+            int partitions, int count, int replicas) {
         var topology = topology(partitions, count, replicas, null);
         var map = map(topology);
         for (var partition : topology.partitionIds()) {
@@ -71,7 +72,7 @@ class BucketMapTest {
 
     /// Two nodes of the four are in each rack.
     @Test
-    void copiesAreSpreadOverTheDomainsThatAreToDiffer() {
+    void copiesAreSpreadAcrossTheConfiguredFailureDomains() {
         var together = all(map(racks(topology(4, 12, 1, null), 2)), 12);
         var apart = all(map(racks(topology(4, 12, 1, Domain.RACK), 2)), 12);
         assertThat(together).filteredOn(BucketMapTest::isInOneRack).isNotEmpty();
@@ -85,7 +86,7 @@ class BucketMapTest {
     }
 
     @Test
-    void replicasOfOnePartitionAreOnTheNextOnesOfItsSpread() {
+    void replicasArePlacedOnTheNextShardsWithinTheSpread() {
         var map = new BucketMap(topology(8, 64, 1, null), Optional.of(2), 0);
         assertThat(map.ownedBy(p(7)))
                 .flatExtracting(Bucket::replicas)
@@ -95,7 +96,7 @@ class BucketMapTest {
     }
 
     @Test
-    void theHeirIsTheHealthyReplicaThatOwnsLeast() {
+    void theSuccessorIsTheLeastLoadedHealthyReplica() {
         var map = map(topology(4, 4, 2, null));
         assertThat(map.get(0).replicas()).containsExactly(p(1), p(2));
         assertThat(map.heir(0, _ -> true)).contains(p(1));
@@ -107,7 +108,7 @@ class BucketMapTest {
     }
 
     @Test
-    void everyDecisionHasAHigherEpochAndThoseOfALaterTermAreHigherStill() {
+    void epochsIncreaseWithEveryDecisionAndAcrossTerms() {
         var epochs = new ArrayList<Long>();
         for (long earlier : List.of(0L, 1000L)) {
             var map = new BucketMap(topology(4, 4, 1, null), Optional.empty(), earlier);
@@ -120,7 +121,7 @@ class BucketMapTest {
     }
 
     @Test
-    void whoHandsABucketOverKeepsAReplicaUnlessAnotherIsInABetterPlace() {
+    void theFormerOwnerKeepsAReplicaUnlessAnotherReplicaIsBetterPlaced() {
         var map = map(racks(topology(4, 4, 1, Domain.RACK), 2));
         assertThat(map.get(0).replicas()).containsExactly(p(2));
         var near = map.handOver(0, p(1));
@@ -132,7 +133,7 @@ class BucketMapTest {
 
     /// P0 has lost both buckets to P1 and P2, which have one and a half times as much as P3.
     @Test
-    void whoIsBackGetsItsOwnBucketsFirstAndNoMoreThanLevels() {
+    void aReturningShardGetsItsOwnBucketsFirstAndOnlyUntilTheLoadIsBalanced() {
         var map = map(topology(4, 8, 2, null));
         map.promote(0, p(1));
         map.promote(1, p(3));
@@ -145,7 +146,7 @@ class BucketMapTest {
     }
 
     @Test
-    void aGiftIsMadeOfWholeBuckets() {
+    void rebalancingMovesOnlyWholeBuckets() {
         var map = map(topology(2, 8, 1, null));
         assertThat(map.gift(p(0), p(1), 600, ANY)).extracting(Bucket::id).containsExactly(0, 1);
         // One would be too many if both have as much.
@@ -155,7 +156,7 @@ class BucketMapTest {
     }
 
     @Test
-    void whatAnotherControllerDecidedIsLearntIfItIsNews() {
+    void aDecisionOfAnotherControllerIsAdoptedOnlyIfItIsNewer() {
         var known = map(topology(4, 4, 1, null));
         var decided = map(topology(4, 4, 1, null)).promote(0, p(1));
         var before = known.get(0);

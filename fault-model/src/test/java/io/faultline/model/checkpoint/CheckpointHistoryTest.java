@@ -33,12 +33,12 @@ class CheckpointHistoryTest {
     }
 
     @Test
-    void aWeekHolds2016() {
+    void aWeekOfRetentionKeeps2016FiveMinuteCheckpoints() {
         assertThat(restorable(timeline(Integer.MAX_VALUE, 3000, 1), 3000)).isEqualTo(2016);
     }
 
     @Test
-    void theOldestOfTenIs45MinutesOlderThanTheNewest() {
+    void aLimitOfTenCheckpointsAllowsRestoringUpTo45MinutesBack() {
         var ten = timeline(10, 100, 1);
         assertThat(restorable(ten, 100)).isEqualTo(10);
         long newest = 99 * 300;
@@ -48,14 +48,14 @@ class CheckpointHistoryTest {
 
     /// What a younger one needs is kept, but is not offered itself.
     @Test
-    void incrementalOnesOutliveNoneThatTheyNeed() {
+    void anIncrementalCheckpointRetainsTheCheckpointsItDependsOn() {
         var three = timeline(3, 8, 4);
         assertThat(restorable(three, 8)).isEqualTo(3);
         assertThat(three.restorable(7 * 300, 7 * 300)).hasSize(4);
     }
 
     @Test
-    void whoHasGoneBackHasNoFuture() {
+    void aRollbackDiscardsLaterCheckpoints() {
         var timeline = timeline(10, 5, 1);
         timeline.backTo(timeline.restorable(700, 1200).getLast());
         assertThat(timeline.newest()).map(Point::number).contains(2);

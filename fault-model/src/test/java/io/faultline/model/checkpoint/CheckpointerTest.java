@@ -58,7 +58,7 @@ class CheckpointerTest {
     }
 
     @Test
-    void aRecoveryWaitsUntilTheStateIsBack() {
+    void aRecoveryFinishesOnlyWhenTheStateIsRestored() {
         var run =
                 new TestRun(settings("restart", Duration.ofSeconds(7)))
                         .at(25_000, new Crash(TestRun.partitions(1), Selector.NOBODY))
@@ -72,7 +72,7 @@ class CheckpointerTest {
 
     /// Its first checkpoint is all that it has, and it starts again at once.
     @Test
-    void whatACrashTookIsNotLostAgain() {
+    void workLostInOneCrashIsNotCountedAgainInTheNext() {
         var crash = new Crash(TestRun.partitions(1), Selector.NOBODY);
         var run =
                 new TestRun(settings("interval", Optional.of(Duration.ofHours(1))))
@@ -87,7 +87,7 @@ class CheckpointerTest {
 
     /// A megabyte changes in a second. After the crash, work goes on from the checkpoint of 10 s.
     @Test
-    void aCheckpointHoldsNoChangesThatACrashTook() {
+    void anIncrementalCheckpointExcludesChangesLostInACrash() {
         var run =
                 new TestRun(
                                 settings(
@@ -107,7 +107,7 @@ class CheckpointerTest {
     }
 
     @Test
-    void aSlowDiskDelaysWhatItHasBegun() {
+    void aSlowDiskDelaysACheckpointInProgress() {
         var run = new TestRun(settings()).during(11_000, 15_000, new SlowDisk(N1, 4)).until(21_000);
         assertThat(ofP1(run, CheckpointWritten.class))
                 .containsExactly(
@@ -115,7 +115,7 @@ class CheckpointerTest {
     }
 
     @Test
-    void aStalledDiskHasCheckpointsSkippedOrGivenUp() {
+    void aStalledDiskCausesCheckpointsToBeSkippedOrToTimeOut() {
         var stall = new SlowDisk(N1, 1_000_000);
         var patient = new TestRun(settings()).at(11_000, stall).until(35_000);
         assertThat(ofP1(patient, CheckpointSkipped.class))
@@ -141,7 +141,7 @@ class CheckpointerTest {
     /// The checkpoint of 20 s is written at 22 s, and flushed 5 s later.
     @ParameterizedTest
     @CsvSource({"26000, 2", "28000, 3"})
-    void aCrashTakesACheckpointThatIsNotFlushed(long crash, int restored) {
+    void aCrashLosesAnUnflushedCheckpoint(long crash, int restored) {
         var run =
                 new TestRun(settings("unflushed", Optional.of(Duration.ofSeconds(5))))
                         .at(crash, new Crash(TestRun.partitions(1), Selector.NOBODY))
@@ -153,7 +153,7 @@ class CheckpointerTest {
     }
 
     @Test
-    void whatIsWipedCannotBeRestored() {
+    void stateCannotBeRestoredAfterAWipe() {
         var run = new TestRun(settings()).during(15_000, 40_000, new Wipe(N1)).until(90_000);
         assertThat(run.count(StateNotRestored.class)).isPositive();
         assertThat(run.count(StateRestored.class)).isZero();

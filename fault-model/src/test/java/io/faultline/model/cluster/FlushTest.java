@@ -51,13 +51,13 @@ class FlushTest {
     }
 
     @Test
-    void anOperationIsDoneWhenWhatItHasWrittenIsStored() {
+    void anOperationCompletesOnlyAfterItsWriteIsFlushed() {
         assertThat(run(false).at(100, operation()).until(200).brief(OperationCompleted.class))
                 .containsExactly("115 OperationCompleted P1 15");
     }
 
     @Test
-    void whatComesDuringAFlushIsStoredByTheNextOneAllAtOnce() {
+    void writesThatArriveDuringAFlushAreBatchedIntoTheNextFlush() {
         var run = run(false);
         for (int i = 0; i < 3; i++) {
             run.at(100, new Operation(new PartitionId(1), Duration.ofMillis(1)));
@@ -75,7 +75,7 @@ class FlushTest {
 
     @ParameterizedTest
     @MethodSource("failures")
-    void anOperationFailsThatCannotBeStored(Fault failure) {
+    void anOperationFailsIfItsFlushFails(Fault failure) {
         var run = run(false).during(0, 200, failure).at(100, operation()).at(300, operation());
         assertThat(
                         run.until(400)
@@ -92,7 +92,7 @@ class FlushTest {
     /// Heartbeats come every 500 ms, and whoever is silent for 2 s is suspected.
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void heartbeatsWaitForTheDiskWhereOneThreadDoesBoth(boolean blocking) {
+    void aStalledDiskDelaysHeartbeatsOnlyIfFlushesAreBlocking(boolean blocking) {
         var run = run(blocking).during(1100, 9000, STALL).at(1200, operation()).until(20_000);
         assertThat(run.brief(StatusChanged.class).isEmpty()).isEqualTo(!blocking);
     }

@@ -37,7 +37,7 @@ class PhaseTest {
     }
 
     @Test
-    void eachNodeBeatsAtTimesOfItsOwn() {
+    void eachNodeSendsHeartbeatsAtADifferentOffset() {
         var beats = beats(false);
         assertThat(beats).hasSize(10);
         assertThat(beats.values()).allMatch(times -> times.size() == 1);
@@ -45,7 +45,7 @@ class PhaseTest {
     }
 
     @Test
-    void theyBeatTogetherWhereTheyAreInStep() {
+    void nodesInStepSendHeartbeatsSimultaneously() {
         assertThat(beats(true).values()).containsOnly(new TreeSet<>(Set.of(0L)));
     }
 }

@@ -170,7 +170,8 @@ class DetectorKindsTest {
 
     @ParameterizedTest
     @FieldSource("KINDS")
-    void itFindsWhoCrashedInTimeAndNobodyElse(Function<Watch, FailureDetector> kind) {
+    void everyDetectorDetectsTheCrashedShardWithinItsDetectionTime(
+            Function<Watch, FailureDetector> kind) {
         for (boolean inStep : List.of(true, false)) {
             findsWhoCrashed(kind.apply(new Coordinator()), inStep);
             findsWhoCrashed(kind.apply(new Ring(2, 2, Optional.empty())), inStep);
@@ -224,7 +225,7 @@ class DetectorKindsTest {
     /// A watcher that compares what its clock shows is wrong once, and not from then on.
     @ParameterizedTest
     @ValueSource(ints = {-40, 40})
-    void aClockThatWasSetDoesNotPutOffTheNextSuspicion(int seconds) {
+    void aClockStepDoesNotDelayTheNextSuspicion(int seconds) {
         var detector = KINDS.getFirst().apply(new Coordinator());
         var skew =
                 new ClockSkew(
@@ -244,7 +245,7 @@ class DetectorKindsTest {
     /// A watcher that has started again hears heartbeats before it is told to measure silence.
     @ParameterizedTest
     @FieldSource("KINDS")
-    void aWatcherThatWasAwayAccusesNobody(Function<Watch, FailureDetector> kind) {
+    void aRestartedWatcherSuspectsNoHealthyShard(Function<Watch, FailureDetector> kind) {
         var crash = new Crash(TestRun.partitions(2), Selector.NOBODY);
         var run =
                 new TestRun(with(kind.apply(new Ring(2, 1, Optional.empty()))), 5)
@@ -257,7 +258,7 @@ class DetectorKindsTest {
 
     /// Nothing passes between the coordinator and one partition, but others reach both.
     @Test
-    void helpersGetThroughWhereOneLinkIsCut() {
+    void indirectProbesPreventSuspicionWhenOneLinkIsCut() {
         var cut =
                 new PartialSplit(
                         Selector.of(Topology.COORDINATOR),
@@ -272,7 +273,7 @@ class DetectorKindsTest {
     }
 
     @Test
-    void aDetectorThatLearnsSuspectsSoonerOnceItKnows() {
+    void phiAccrualSuspectsACrashQuicklyAfterLearningTheHeartbeatInterval() {
         var run =
                 new TestRun(with(phi(IntervalModel.NORMAL, new Coordinator())), 5)
                         .at(60_500, new Crash(TestRun.partitions(1), Selector.NOBODY))

@@ -95,7 +95,7 @@ class GossipTest {
     @Tag("precision")
     @ParameterizedTest
     @CsvSource({"PUSH, 64, 11.15812", "PUSH_PULL, 100, 6.527"})
-    void aHeartbeatReachesEverybodyInAsManyRoundsAsTheChainSays(
+    void roundsToReachAllMembersMatchTheMarkovChain(
             GossipStyle exchange, int members, double expected) {
         agrees(rounds(members, exchange, 300), expected, 0.03);
         var other = exchange == GossipStyle.PUSH ? GossipStyle.PUSH_PULL : GossipStyle.PUSH;
@@ -107,14 +107,14 @@ class GossipTest {
     @Test
     @Tag("slow")
     @Tag("precision")
-    void withPushPullAThousandHearOfItInNineRounds() {
+    void pushPullReachesAThousandMembersInAboutNineRounds() {
         agrees(rounds(1000, GossipStyle.PUSH_PULL, 400), 9.153, 0.01);
         assertThat(rounds(1100, GossipStyle.PUSH, 10).judge(9.153, 1)).isEqualTo(Verdict.DISAGREES);
     }
 
     /// Three messages a period for each member. Heartbeats from all to all would be 99.
     @Test
-    void nobodySendsMoreWhereThereAreMore() {
+    void messagesPerMemberDoNotGrowWithTheClusterSize() {
         for (int members : List.of(10, 100)) {
             long[] sent = {0};
             run(members, new Gossip(1, GossipStyle.PUSH_PULL, SILENCE, Members.PARTITIONS), 5)
@@ -131,7 +131,7 @@ class GossipTest {
 
     /// Nothing passes between the coordinator and P1, but others hear of P1 and pass it on.
     @Test
-    void aLinkThatIsCutMakesNobodySuspicious() {
+    void oneCutLinkCausesNoSuspicion() {
         var cut =
                 new PartialSplit(
                         Selector.of(Topology.COORDINATOR),
@@ -148,7 +148,7 @@ class GossipTest {
     /// The coordinator's node has forgotten everything, and others tell it of the last heartbeat of
     /// P1, which is long dead.
     @Test
-    void whatIsHeardFirstAfterARestartIsNoSignOfLife() {
+    void aStaleHeartbeatReceivedAfterARestartIsNoSignOfLife() {
         var run =
                 run(6, new Gossip(1, GossipStyle.PUSH_PULL, SILENCE, Members.PARTITIONS), 5)
                         .at(10_500, new Crash(TestRun.partitions(1), Selector.NOBODY))
@@ -162,7 +162,7 @@ class GossipTest {
     }
 
     @Test
-    void aDetectorThatNeedsMoreThanNewsIsRefused() {
+    void aDetectorThatNeedsMoreThanArrivalTimesIsRejected() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() ->
                         new Gossip(

@@ -88,7 +88,7 @@ class MembersTest {
 
     @ParameterizedTest
     @MethodSource("detectorsAndViews")
-    void theTimeToFindANodeDoesNotDependOnHowManyPartitionsItHas(
+    void detectionTimeOfANodeDoesNotDependOnItsNumberOfShards(
             Function<Members, FailureDetector> detector) {
         var one = failures(detector.apply(Members.NODES), 10);
         var three = failures(detector.apply(Members.NODES), 30);
@@ -99,7 +99,7 @@ class MembersTest {
 
     @ParameterizedTest
     @MethodSource("detectors")
-    void partitionsThatAreMembersThemselvesAreFoundOneByOne(
+    void shardsThatAreSeparateMembersAreDeclaredFailedAtDifferentTimes(
             Function<Members, FailureDetector> detector) {
         assertThat(failures(detector.apply(Members.PARTITIONS), 30)).hasSizeGreaterThan(1);
     }

@@ -40,7 +40,7 @@ class MissedHeartbeatsTest {
     }
 
     @Test
-    void aHeartbeatIsMissingWhenItIsDue() {
+    void aHeartbeatCountsAsMissedAsSoonAsItIsDue() {
         assertThat(suspected(detector(3, null))).isEqualTo(3000);
         assertThat(suspected(detector(3, null), 1010)).isEqualTo(4010);
         assertThat(suspected(detector(3, null), 1990)).isEqualTo(4990);
@@ -49,7 +49,7 @@ class MissedHeartbeatsTest {
 
     /// They come up to 10 ms apart from whole seconds, then on time, until that is forgotten.
     @Test
-    void itMayBeSomewhatLaterWhereTheyComeUnevenly() {
+    void recentJitterExtendsTheHeartbeatDeadline() {
         assertThat(suspected(detector(3, null), 1010, 2020, 3015)).isEqualTo(6055);
         assertThat(suspected(detector(3, null), 1010, 2410, 3010)).isEqualTo(7010);
         var after = LongStream.concat(LongStream.of(1010, 2020), seconds(3, 63)).toArray();
@@ -62,7 +62,7 @@ class MissedHeartbeatsTest {
 
     /// A heartbeat that is decisive alone has time until it is known how even they are.
     @Test
-    void theFirstOnesMayBeLate() {
+    void theFirstHeartbeatsGetAGracePeriodUntilTheJitterIsKnown() {
         assertThat(suspected(detector(1, null))).isEqualTo(2000);
         assertThat(suspected(detector(1, null), 1010)).isEqualTo(3010);
         assertThat(suspected(detector(1, null), 1010, 2010)).isEqualTo(3010);
@@ -72,19 +72,19 @@ class MissedHeartbeatsTest {
     }
 
     @Test
-    void oneHeartbeatMakesUpForAllBeforeIt() {
+    void oneHeartbeatResetsTheCountOfConsecutiveMisses() {
         assertThat(suspected(detector(3, null), 1010, 3010)).isEqualTo(6010);
     }
 
     /// Of the periods 1 to 5, those of 2 and 4 were silent; one more is too many.
     @Test
-    void inAWindowMissesAddUp() {
+    void nonConsecutiveMissesAddUpWithinTheWindow() {
         assertThat(suspected(detector(3, 5), 10, 1010, 3010, 5010)).isEqualTo(6010);
         assertThat(suspected(detector(3, 5), 10, 1010, 2010, 3010, 4010, 5010)).isEqualTo(8010);
     }
 
     @Test
-    void aHeartbeatAloneDoesNotHelpWhereTooManyWereMissed() {
+    void aSuspicionPersistsWhileTheWindowHoldsTooManyMisses() {
         var tolerance = detector(3, 5).tolerance();
         tolerance.begin(0);
         tolerance.heard(10 * MS);
@@ -97,7 +97,7 @@ class MissedHeartbeatsTest {
     }
 
     @Test
-    void aWindowHasRoomForTheMisses() {
+    void aWindowSmallerThanTheMissLimitIsRejected() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> detector(3, 2))
                 .withMessage("window must be at least 3; got 2");

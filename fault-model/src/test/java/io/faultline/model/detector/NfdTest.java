@@ -39,7 +39,7 @@ class NfdTest {
 
     /// The second is due at 2 s, and may come until 2.3 s; the first came at 1.2 s.
     @Test
-    void aLateHeartbeatDoesNotPutOffTheNext() {
+    void aLateHeartbeatDoesNotPostponeTheNextDeadline() {
         assertThat(millis(heard(BY_CLOCKS, 0, 200))).isEqualTo(1100);
         assertThat(millis(heard(BY_CLOCKS, 0, 10))).isEqualTo(1290);
     }
@@ -51,21 +51,21 @@ class NfdTest {
     }
 
     @Test
-    void clocksThatDisagreeDeceiveIt() {
+    void clockSkewMisleadsNfdSButNotNfdE() {
         assertThat(heard(BY_CLOCKS, -1500, 10, 10).judge(0)).isEqualTo(Finding.CONFIRM);
         assertThat(heard(BY_THOSE_BEFORE, -1500, 10, 10).judge(0)).isEqualTo(Finding.ALIVE);
     }
 
     /// All were 100 ms late, so the sixth is expected at 6.1 s.
     @Test
-    void theNextIsExpectedAsLateAsTheLastOnes() {
+    void nfdEEstimatesTheNextArrivalFromRecentDelays() {
         assertThat(millis(heard(BY_THOSE_BEFORE, 0, 100, 100, 100, 100, 100))).isEqualTo(1300);
         assertThat(millis(heard(BY_THOSE_BEFORE, 0, 100, -1, 100, -1, 100))).isEqualTo(1300);
         assertThat(millis(heard(BY_THOSE_BEFORE, 0, 0, 0, 0, 0, 500))).isEqualTo(900);
     }
 
     @Test
-    void whatWasOvertakenTeachesNothing() {
+    void anOutOfOrderHeartbeatDoesNotChangeTheEstimate() {
         var tolerance = heard(BY_THOSE_BEFORE, 0, 100, 100, 100);
         tolerance.heard(3500 * MS, 2, 2000 * MS);
         assertThat(millis(tolerance)).isEqualTo(900);
@@ -85,7 +85,7 @@ class NfdTest {
 
     /// After two lost heartbeats, each a second late, it bears the loss of one.
     @Test
-    void eachMistakeMakesItMorePatient() {
+    void falseSuspicionsLengthenTheBertierTimeout() {
         var regular = new int[20];
         var lossy = new int[20];
         lossy[3] = -1;

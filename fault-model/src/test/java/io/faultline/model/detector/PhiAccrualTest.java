@@ -73,7 +73,7 @@ class PhiAccrualTest {
 
     /// As in Cassandra.
     @Test
-    void withTheExponentialModelSilenceIsAMultipleOfTheMean() {
+    void withTheExponentialModelTheTimeoutIsAMultipleOfTheMeanInterval() {
         var tolerance =
                 afterRegularHeartbeats(detector(8, IntervalModel.EXPONENTIAL, 1000, 0, null));
         assertThat(tolerance.suspicion() / 1e9).isCloseTo(18.4207, within(1e-4));
@@ -83,7 +83,7 @@ class PhiAccrualTest {
     /// mean is one of w intervals only. Negative control: a window of another length is noticed.
     @ParameterizedTest
     @CsvSource({"100, 0.011084", "10, 0.022647"})
-    void mistakesAreAsFrequentAsTheThresholdSays(int window, double expected) {
+    void theFalseSuspicionRateMatchesTheThreshold(int window, double expected) {
         int heartbeats = 1_000_000;
         double z = 2.576 * Math.sqrt(expected / heartbeats);
         assertThat(mistakes(window, heartbeats)).isCloseTo(expected, within(z));
@@ -109,7 +109,7 @@ class PhiAccrualTest {
     }
 
     @Test
-    void itDoesNotLearnFromSilenceThatWasSuspicious() {
+    void theDetectorDoesNotLearnFromAnIntervalThatCausedSuspicion() {
         var tolerance = afterRegularHeartbeats(detector(8, IntervalModel.NORMAL, 10, 0, null));
         long before = tolerance.suspicion();
         tolerance.heard(2_000_000 * MS + 60_000 * MS);
@@ -119,7 +119,7 @@ class PhiAccrualTest {
     }
 
     @Test
-    void aThresholdThatNothingReachesIsRefused() {
+    void anUnreachableThresholdIsRejected() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> detector(301, IntervalModel.NORMAL, 10, 0, null))
                 .withMessage("threshold must be greater than 0 and at most 300; got 301.0");

@@ -79,7 +79,7 @@ class ProbeTest {
     }
 
     @Test
-    void refusedQuestionsNeedNoPatience() {
+    void aRefusedProbeFailsWithoutWaitingForTheTimeout() {
         var patient = probe(new Coordinator(), ClosedConnection.UNNOTICED, false);
         var refused = probe(new Coordinator(), ClosedConnection.REFUSED, false);
         assertThat(failed(patient, KILLED)).hasValue(17);
@@ -88,7 +88,7 @@ class ProbeTest {
     }
 
     @Test
-    void aClosedConnectionIsTriedWithAQuestion() {
+    void aClosedConnectionTriggersAProbe() {
         var once =
                 new Probe(
                         FIVE,
@@ -108,7 +108,7 @@ class ProbeTest {
 
     /// The last question takes twice as long, and two accuse P1 then.
     @Test
-    void anotherPartitionAsksTheLastQuestionAndAccusesAsWell() {
+    void withASecondOpinionAnotherShardSendsTheLastProbeAndAlsoAccuses() {
         var two = probe(new FullMesh(2, Optional.empty()), ClosedConnection.REFUSED, true);
         assertThat(failed(two, LOST)).hasValue(22);
         assertThat(failed(two, KILLED)).hasValue(12);
@@ -116,7 +116,7 @@ class ProbeTest {
 
     /// Only P0 and P1 do not reach each other.
     @Test
-    void whoAnswersAnotherOneIsAlive() {
+    void aShardThatAnswersTheSecondOpinionProbeIsNotSuspected() {
         var cut =
                 new PartialSplit(
                         Selector.of(new NodeId("n0")), Selector.of(new NodeId("n1")), List.of());
@@ -127,7 +127,7 @@ class ProbeTest {
     }
 
     @Test
-    void closedConnectionsMayRaiseSuspicionThatHasToStand() {
+    void aClosedConnectionCanRaiseASuspicionThatStillNeedsConfirmation() {
         var patient =
                 RecordCopier.in(
                         probe(new FullMesh(2, Optional.empty()), ClosedConnection.UNNOTICED, false),
@@ -142,7 +142,7 @@ class ProbeTest {
     }
 
     @Test
-    void whereMembersJudgeClosedConnectionsCannotRaiseSuspicion() {
+    void suspicionOnClosedConnectionsIsRejectedWithAGossipDetector() {
         assertThatThrownBy(() ->
                         new Connections(
                                 new Gossip(1, GossipStyle.PUSH, silence(), Members.NODES),
@@ -159,7 +159,7 @@ class ProbeTest {
     /// Watchers that have missed P1 learn of each other with the next question of one of them, and
     /// a minority does not convict it.
     @Test
-    void watchersCountVotesThatTravelWithQuestions() {
+    void votesPiggybackedOnProbesDeclareAFailureOnlyWithAMajority() {
         var votes =
                 new Votes(
                         Duration.ofMinutes(1),

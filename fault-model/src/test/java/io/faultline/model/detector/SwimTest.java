@@ -104,7 +104,7 @@ class SwimTest {
     /// so does it after 1 / (1 - (1 - 1 / (n - 1))^(n - 1)) periods on average: SWIM, section 3.1.
     /// Negative control: a group of another size.
     @Test
-    void aCrashIsFoundAfterAsManyPeriodsAsTheClosedFormSays() {
+    void crashDetectionTimeMatchesTheClosedForm() {
         double expected = 1 / (1 - Math.pow(1 - 1 / 31.0, 31));
         assertThat(expected).isCloseTo(1.56707, within(1e-5));
         agrees(periods(32, PRECISE ? 16_000 : 500), expected, PRECISE ? 0.015 : 0.09);
@@ -151,7 +151,7 @@ class SwimTest {
         "0.10, 1, 6.5341e-2, 2.55341",
         "0.01, 1, 7.841e-4,  2.06841",
     })
-    void questionsFailAsOftenAndCostAsMuchAsTheClosedFormSays(
+    void probeFailureRateAndMessageCountMatchTheClosedForm(
             double loss, int helpers, double mistakes, double messages) {
         double q = 1 - loss;
         double direct = 1 - q * q;
@@ -176,7 +176,8 @@ class SwimTest {
     @ParameterizedTest
     @CsvSource({"0.05, 3, 6.2229e-4", "0.01, 1, 7.841e-4"})
     @Tag("slow")
-    void rareMistakesAreAsRareAsTheClosedFormSays(double loss, int helpers, double mistakes) {
+    void theFalsePositiveRateMatchesTheClosedFormAtLowPacketLoss(
+            double loss, int helpers, double mistakes) {
         areAsMany(loss, helpers, mistakes, 8000, 0.05);
     }
 
@@ -184,7 +185,7 @@ class SwimTest {
     /// one percent would be noticed.
     @Test
     @Tag("slow")
-    void noMistakesAreMissingWhereManyMessagesAreLost() {
+    void theFalsePositiveRateMatchesTheClosedFormAtHighPacketLoss() {
         areAsMany(0.2, 3, 0.36 * Math.pow(1 - 0.4096, 3), 2000, 0.01);
     }
 
@@ -231,7 +232,7 @@ class SwimTest {
     /// As `util_test.go` of memberlist has it.
     @ParameterizedTest
     @CsvSource({"0, 0", "1, 3", "99, 6"})
-    void aWordIsToldToMoreTheMoreMembersThereAre(int members, int limit) {
+    void theRetransmitLimitGrowsWithTheNumberOfMembers(int members, int limit) {
         assertThat(new Counted(3).limit(members)).isEqualTo(limit);
     }
 
@@ -289,7 +290,7 @@ class SwimTest {
     @ParameterizedTest
     @CsvSource({"64, 11.15812", "100, 12.30452", "128, 12.93104"})
     @Tag("slow")
-    void aWordReachesEverybodyInAsManyRoundsAsTheChainSays(int members, double expected) {
+    void roundsToDisseminateAnUpdateMatchTheMarkovChain(int members, double expected) {
         int count = PRECISE ? 4000 : 150;
         agrees(rounds(members, 1, count), expected, PRECISE ? 0.007 : 0.03);
         assertThat(rounds(members, 2, 20).judge(expected, 1)).isEqualTo(Verdict.DISAGREES);
@@ -306,7 +307,8 @@ class SwimTest {
     @Tag("slow")
     @ParameterizedTest
     @CsvSource({"2, .20, 1.6", "3, .060, 2.8", "4, .021, 3.9"})
-    void withACoinTheWordDiesOutBeforeAllHaveHeardIt(int k, double residue, double traffic) {
+    void rumourMongeringWithACoinMatchesThePublishedResidueAndTraffic(
+            int k, double residue, double traffic) {
         int members = 1000;
         var runs = rumours(k, PRECISE ? 60 : 12);
         double missed = 1 - mean(runs, Spread::heard) / members;
@@ -335,7 +337,7 @@ class SwimTest {
     /// many.
     @Test
     @Tag("slow")
-    void toldOnceToEnoughOthersAWordReachesEverybodyAsOftenAsTheGraphIsConnected() {
+    void oneShotGossipReachesAllMembersWithTheProbabilityOfAConnectedRandomGraph() {
         int members = PRECISE ? 1000 : 200;
         int fanOut = PRECISE ? 8 : 6;
         double expected = Math.exp(-Math.exp(Math.log(members) - fanOut));
@@ -421,7 +423,7 @@ class SwimTest {
     /// 5193 with it, at 10 % more messages; absolute numbers depend on the script of anomalies.
     @Test
     @Tag("slow")
-    void whoDoubtsItselfAccusesFarFewerOthers() {
+    void lifeguardReducesFalsePositivesAtLeastTenfold() {
         var both =
                 Stream.of(guarded(1, 1, false), guarded(8, 6, true))
                         .parallel()
@@ -437,7 +439,7 @@ class SwimTest {
     /// The same table: 318935, 229574 and 10174 mistakes with one of the three extensions each.
     @Test
     @Tag("slow")
-    void eachExtensionHelpsAsMuchMoreAsWasMeasured() {
+    void lifeguardExtensionsRankByFalsePositivesAsPublished() {
         assertThat(EXTENSIONS.stream().map(swim -> anomalies(swim).mistakes()))
                 .isSortedAccordingTo(Comparator.reverseOrder());
     }
@@ -449,7 +451,7 @@ class SwimTest {
     /// those that know of their ill health would ask less, and there would be a sixth fewer.
     @Test
     @Tag("slow")
-    void extensionsCostAsManyMessagesAsWereMeasured() {
+    void theMessageOverheadOfLifeguardExtensionsIsAsPublished() {
         double plain = messages(EXTENSIONS.getFirst());
         assertThat(EXTENSIONS.stream().skip(1).map(swim -> messages(swim) / plain))
                 .usingElementComparator(

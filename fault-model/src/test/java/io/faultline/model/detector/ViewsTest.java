@@ -29,7 +29,7 @@ class ViewsTest {
     }
 
     @Test
-    void whoeverHasCrashedIsNotInTheNextView() {
+    void aCrashedMemberIsRemovedFromTheNextView() {
         var run =
                 new TestRun(Settings.of(5).with(GroupOfViews.withTolerance(2)))
                         .at(1000, crash("n1"))
@@ -45,7 +45,7 @@ class ViewsTest {
 
     /// The recovery starts its node at 1.8 s.
     @Test
-    void whoHasStartedAgainJoinsOnce() {
+    void aRestartedMemberRejoinsExactlyOnce() {
         var run =
                 new TestRun(Settings.of(5).with(GroupOfViews.withTolerance(2)))
                         .at(1000, crash("n1"))
@@ -56,7 +56,7 @@ class ViewsTest {
     }
 
     @Test
-    void thereIsAnotherViewEvenIfAllHaveStartedAgain() {
+    void aNewViewIsInstalledEvenIfAllMembersRestart() {
         var all = IntStream.range(0, 5).mapToObj(i -> new NodeId("n" + i)).toList();
         var run =
                 new TestRun(
@@ -82,7 +82,7 @@ class ViewsTest {
     }
 
     @Test
-    void onlyTheGreaterSideOfASplitGoesOnToAnotherView() {
+    void onlyTheMajoritySideOfASplitInstallsANewView() {
         var run = split(7, 2);
         assertThat(run.brief(LeaderElected.class, LeaderSteppedDown.class))
                 .containsExactly(
@@ -97,7 +97,7 @@ class ViewsTest {
     }
 
     @Test
-    void noSideOfAnEvenSplitDoes() {
+    void neitherSideOfAnEvenSplitInstallsANewView() {
         var run = split(6, 3);
         assertThat(run.count(ViewInstalled.class)).isZero();
         assertThat(run.trace().all(LeaderElected.class).map(LeaderElected::node))

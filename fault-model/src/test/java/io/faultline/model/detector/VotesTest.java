@@ -77,13 +77,13 @@ class VotesTest {
     }
 
     @Test
-    void accusationsOfDifferentTimesDoNotAddUp() {
+    void anExpiredAccusationDoesNotCountTowardsAFailure() {
         assertThat(failures(oldAccusation(new FullMesh(2, Optional.empty())))).hasSize(1);
         assertThat(failures(oldAccusation(new FullMesh(2, votes(VoteClock.RECEIVER))))).isEmpty();
     }
 
     @Test
-    void aCrashIsFoundWhenMostOfAllSaySo() {
+    void aCrashedShardIsDeclaredFailedByAMajorityVote() {
         var crash = new Crash(TestRun.partitions(1), Selector.NOBODY);
         for (var clock : VoteClock.values()) {
             var run = run(new Majority(votes(clock))).at(10_500, crash).until(200_000);
@@ -93,7 +93,7 @@ class VotesTest {
 
     /// Of four watchers two are cut off from P1: that is no majority of five.
     @Test
-    void lessThanAMajorityConvictsNobody() {
+    void aMinorityOfVotesCannotDeclareAShardFailed() {
         for (int accusers : List.of(2, 3)) {
             var run = run(new Majority(votes(VoteClock.RECEIVER)));
             for (int watcher = 2; watcher < 2 + accusers && watcher < 5; watcher++) {
@@ -106,7 +106,7 @@ class VotesTest {
     /// The votes of all watchers seem to be a minute old when they arrive. By the receiver's clock
     /// they are new.
     @Test
-    void whereClocksDisagreeVotesThatAreDatedByTheirSenderAreVoid() {
+    void clockSkewInvalidatesVotesTimestampedByTheSender() {
         var crash = new Crash(TestRun.partitions(1), Selector.NOBODY);
         var others =
                 Selector.of(

@@ -21,7 +21,7 @@ class ImpactCategoryTest {
 
     @ParameterizedTest
     @MethodSource("io.faultline.model.fault.EveryFaultTest#examples")
-    void aKindSaysWhatItDoes(Fault fault) {
+    void theDeclaredImpactOfEachFaultMatchesItsEffect(Fault fault) {
         var run = EveryFaultTest.busy(1).during(5000, 25_000, fault).until(24_000);
         var struck = run.trace().all(FaultInjected.class).findFirst().orElseThrow();
 
@@ -55,7 +55,7 @@ class ImpactCategoryTest {
     }
 
     @Test
-    void aKindOfAUsersOwnIsNotKnownByItsName() {
+    void aCustomFaultHasNoImpactCategory() {
         var own = new FaultInjected(0, "cut-cable", "CutCable[]", List.of());
         assertThat(ImpactCategory.of(own)).isEmpty();
         assertThat(ImpactCategory.values()).noneMatch(impact -> impact.isCausedBy(own));

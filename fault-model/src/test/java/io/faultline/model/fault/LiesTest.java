@@ -58,7 +58,7 @@ class LiesTest {
     }
 
     @Test
-    void itHidesNothingFromThoseWhoAgreeOnViews() {
+    void oneLiarCannotHideACrashFromMembersThatAgreeOnViews() {
         assertThat(isFound(coverUp(Settings.of(7).with(GroupOfViews.withTolerance(2))))).isTrue();
     }
 
@@ -69,12 +69,12 @@ class LiesTest {
     }
 
     @Test
-    void threeOfSevenVoteNobodyOut() {
+    void threeLiarsOfSevenCannotEvictAMember() {
         assertThat(votes(4, 5, 6).count(ViewInstalled.class)).isZero();
     }
 
     @Test
-    void fourOfSevenVoteOutWhomTheyWant() {
+    void fourLiarsOfSevenCanEvictAHealthyMember() {
         assertThat(votes(3, 4, 5, 6).trace().all(ViewInstalled.class))
                 .anyMatch(it -> it.left().equals(List.of(new NodeId("n0"))));
     }

@@ -45,7 +45,7 @@ class RolesTest {
     }
 
     @Test
-    void byAPortWhileItIsOpen() {
+    void aProgramHasARoleWhileItsPortIsOpen() {
         var rule = rule(PORT);
         assertThat(leads(rule, new PortOpened(2181))).isFalse();
         assertThat(leads(rule, new PortOpened(2888))).isTrue();
@@ -53,7 +53,7 @@ class RolesTest {
     }
 
     @Test
-    void byALineUntilAnother() {
+    void aProgramHasARoleFromTheStartLogLineUntilTheEndLogLine() {
         var rule = rule(Optional.empty(), "/^I lead/", "I follow");
         assertThat(leads(rule, line("Do I lead?"))).isFalse();
         assertThat(leads(rule, line("I lead now"), line("still"))).isTrue();
@@ -61,7 +61,7 @@ class RolesTest {
     }
 
     @Test
-    void byBothIfBothAreSaid() {
+    void aRuleWithAPortAndALogLineRequiresBoth() {
         var rule = rule(PORT, "lead");
         assertThat(leads(rule, new PortOpened(2888))).isFalse();
         assertThat(leads(rule, line("lead"))).isFalse();
@@ -69,7 +69,7 @@ class RolesTest {
     }
 
     @Test
-    void aProgramThatHasEndedPlaysNone() {
+    void aProgramLosesItsRoleWhenItExitsOrCrashes() {
         var rule = rule(PORT);
         assertThat(leads(rule, new PortOpened(2888), new ProgramExited(0))).isFalse();
         assertThat(leads(rule, new PortOpened(2888), new NodeCrashed(new NodeId("zk1")))).isFalse();
@@ -77,7 +77,7 @@ class RolesTest {
     }
 
     @Test
-    void whatSaysNothingIsRefused() {
+    void anEmptyOrInvalidRoleRuleIsRejected() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> rule(Optional.empty()))
                 .withMessage(

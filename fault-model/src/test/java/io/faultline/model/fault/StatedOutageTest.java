@@ -37,7 +37,7 @@ class StatedOutageTest {
     }
 
     @Test
-    void aRestartTakesAsLongAsItTakes() {
+    void aRecoveryDoesNotShortenTheStatedDurationOfARestart() {
         var run =
                 run().at(1000, new Restart(N1, Settings.millis(60_000), false, Restart.Await.UP))
                         .until(90_000);
@@ -65,7 +65,7 @@ class StatedOutageTest {
 
     /// Of a crash that has an end, and of one that has none.
     @Test
-    void recoveriesStartWhatTheyMay() {
+    void aRecoveryRestartsACrashedNodeOnlyIfTheStartsSettingAllowsIt() {
         assertThat(fates(crashed(Starts.ANY, true))).last().isEqualTo("5825 NodeRestarted n1 2");
         assertThat(fates(crashed(Starts.ANY, false))).last().isEqualTo("5825 NodeRestarted n1 2");
         assertThat(fates(crashed(Starts.CRASHED, true)))
@@ -88,7 +88,7 @@ class StatedOutageTest {
     }
 
     @Test
-    void aNodeThatLeavesForSomeTimeIsAwayForAsLong() {
+    void aGracefullyStoppedNodeStaysDownForTheStatedDuration() {
         var settings = Settings.of(5).withHeartbeats().recovery("starts", Starts.CRASHED);
         var run =
                 new TestRun(settings.withoutMessages(), 1)
@@ -100,7 +100,7 @@ class StatedOutageTest {
 
     /// Recoveries start nothing, but people do.
     @Test
-    void anOperatorStartsWhatHasCrashedForGood() {
+    void anOperatorRestartsAPermanentlyCrashedNode() {
         var settings = Settings.of(5).withHeartbeats().recovery("starts", Starts.NOTHING);
         var run =
                 new TestRun(settings.withoutMessages(), 1)
@@ -113,7 +113,7 @@ class StatedOutageTest {
 
     /// The coordinator's node is in the zone of n0.
     @Test
-    void aZoneWithoutPowerIsDownAsAWholeAndForAsLongAsThatLasts() {
+    void aZoneOutageKeepsAllNodesOfTheZoneDownUntilItEnds() {
         var settings =
                 Settings.of(6).topology("zones", 3).withHeartbeats().recovery("attempts", 1000);
         var run =
@@ -135,13 +135,13 @@ class StatedOutageTest {
     }
 
     @Test
-    void anOutageNeedsAPlace() {
+    void aRackOutageWithoutRacksIsRejected() {
         assertThatThrownBy(() -> new RackOutage(List.of()))
                 .hasMessage("rack-outage must list at least one name");
     }
 
     @Test
-    void aRollingRestartWaitsForEach() {
+    void aRollingRestartWaitsForEachNodeToComeBackUp() {
         var run =
                 run().at(1000, new Restart(TWO, Settings.millis(20_000), true, Restart.Await.UP))
                         .until(90_000);
@@ -154,7 +154,7 @@ class StatedOutageTest {
     }
 
     @Test
-    void whoFlapsIsDownForAsLongAsItSays() {
+    void aFlappingNodeStaysDownForTheStatedDuration() {
         var flapping =
                 new Flapping(
                         N1, Settings.millis(20_000), Settings.millis(10_000), Flapping.By.CRASH);
@@ -167,7 +167,7 @@ class StatedOutageTest {
     }
 
     @Test
-    void anOperatorCannotHealWhatDoesNotStart() {
+    void anOperatorCannotHealAShardWhileItsNodeIsRestarting() {
         var run =
                 run().at(1000, new Restart(N1, Settings.millis(30_000), false, Restart.Await.UP))
                         .at(10_000, new OperatorHeal(new PartitionId(1)))
@@ -178,7 +178,7 @@ class StatedOutageTest {
 
     /// Outages of 1 to 40 seconds, with 5 to 54 seconds between those of a node.
     @Test
-    void aFailureTraceTakesAsMuchFromTheNodesAsItsRowsSay() {
+    void aFailureTraceCausesExactlyTheDowntimeInItsRows() {
         var outages = new ArrayList<Outage>();
         long stated = 0;
         long end = 0;

@@ -55,7 +55,7 @@ class JobsTest {
     }
 
     @Test
-    void jobsGoToWhoHasTheLeastToDo() {
+    void jobsMoveToTheLeastLoadedShard() {
         var run = run(jobs(Assignment.LEAST_LOADED, job("big", P1, 4)));
         assertThat(seen(run.at(1000, CRASH).twoReports(2000, 0).until(20_000)))
                 .containsExactly(
@@ -71,14 +71,14 @@ class JobsTest {
     }
 
     @Test
-    void jobsGoToWhoCanStartThemFirst() {
+    void jobsMoveToTheShardThatCanStartThemFirst() {
         var run = run(jobs(Assignment.FIRST_FREE, job("big", P1, 4)));
         assertThat(seen(run.at(1000, CRASH).twoReports(2000, 0).until(20_000)))
                 .contains("2000 JobMoved j1 P1", "2000 JobMoved j2 P2", "2000 JobMoved j3 P1");
     }
 
     @Test
-    void whatFitsNowhereWaitsForAPartitionThatIsHealthyAgain() {
+    void aStrandedJobWaitsUntilASuitableShardIsHealthyAgain() {
         var picky = new Job("picky", P0, 1, Optional.of("gpu"));
         var run = run(jobs(Assignment.LEAST_LOADED, picky));
         assertThat(seen(run.at(1000, CRASH).twoReports(2000, 0).until(20_000)))
@@ -103,7 +103,7 @@ class JobsTest {
     }
 
     @Test
-    void aPartitionThatIsBackBeforeTheSchedulerIsToldItsJobsLater() {
+    void aShardThatRestartsWhileTheSchedulerIsDownGetsItsJobsWhenTheSchedulerReturns() {
         var run =
                 run(jobs(Assignment.LEAST_LOADED))
                         .during(1000, 3000, CRASH)
@@ -114,7 +114,7 @@ class JobsTest {
 
     /// The partition never was down.
     @Test
-    void jobsOfWhoWasDeclaredFailedByMistakeAreDoneTwiceForATime() {
+    void jobsOfAShardWronglyDeclaredFailedMoveWhileTheyAreStillRunning() {
         var run = run(jobs(Assignment.LEAST_LOADED)).twoReports(2000, 0).until(20_000);
         assertThat(seen(run))
                 .contains("2000 JobMoved j1 P1", "2225 JobStopped j1 P0", "7000 JobStarted j1 P1");

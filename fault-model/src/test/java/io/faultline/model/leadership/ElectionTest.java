@@ -100,7 +100,7 @@ class ElectionTest {
 
     /// Two time-outs that end within 20 ms are a split vote, which has the chance 1 - 0.998³.
     @Test
-    void withADelayOf20MillisecondsTheyNeedAnotherTermInSixCasesOfAThousand() {
+    void aLatencyOf20MillisecondsCausesSplitVotesInAboutSixOfAThousandElections() {
         var all =
                 Replications.run(
                         PRECISE ? 4000 : 600, 20, seed -> Resolution.of(Settings.millis(20), seed));
@@ -135,7 +135,7 @@ class ElectionTest {
 
     /// n2 votes for n1, is replaced by an empty machine, and votes for n4 in the same term.
     @Test
-    void whoLosesItsDiskMayVoteTwice() {
+    void aMemberThatLosesItsDiskCanVoteTwiceInOneTerm() {
         var slow = Settings.network(Settings.millis(1), Probability.NEVER);
         long twice =
                 Replications.run(
@@ -169,7 +169,7 @@ class ElectionTest {
 
     /// n2 hears no leader, so it leads; then n0 does not, and so on.
     @Test
-    void ifOneLinkOfThreeIsCutTheLeadGoesToAndFroForEver() {
+    void oneCutLinkMakesLeadershipFlapWithoutPreVoteAndLeaderStickiness() {
         var cut = new PartialSplit(Selector.of(N0), Selector.of(N2), List.of());
         var endless = new TestRun(settings(3)).at(1000, cut).until(600_000);
         assertThat(endless.count(LeaderElected.class)).isGreaterThan(20);
@@ -181,7 +181,7 @@ class ElectionTest {
 
     /// Without a first question each of its time-outs begins another term.
     @Test
-    void whoFirstAsksIfItWouldBeElectedDisturbsNobodyWhenItComesBack() {
+    void preVoteKeepsARejoiningMemberFromDisruptingTheLeader() {
         var alone = new NetworkSplit(List.of(List.of(N2)), false, List.of());
         assertThat(
                         new TestRun(settings(3))
@@ -198,7 +198,7 @@ class ElectionTest {
     }
 
     @Test
-    void aLeaderWithoutAMajorityStepsDownAfterSomeTimeIfItIsToldTo() {
+    void aLeaderWithoutAMajorityStepsDownAfterTheResignTimeout() {
         var resigning = settings(5, "resign", Optional.of(Duration.ofSeconds(8)));
         assertThat(
                         new TestRun(resigning)
@@ -209,7 +209,7 @@ class ElectionTest {
     }
 
     @Test
-    void aVoteIsSentWhenItIsWrittenDown() {
+    void aVoteIsSentOnlyAfterItIsPersisted() {
         var settings =
                 settings(3, "write", Settings.millis(100), "timeout", Settings.between(1000, 2000));
         var crash = new Crash(List.of(), Selector.of(N0));
@@ -245,7 +245,7 @@ class ElectionTest {
     }
 
     @Test
-    void whoKnowsLessVotesButIsNotElected() {
+    void anIneligibleMemberVotesButIsNeverElected() {
         var settings = settings(3, "ineligible", List.of(N1));
         for (long seed = 1; seed < 20; seed++) {
             var run = run(settings, seed);
@@ -257,7 +257,7 @@ class ElectionTest {
     }
 
     @Test
-    void aLeaderThatStartsAgainFollowsAnother() {
+    void aRestartedLeaderRejoinsAsAFollower() {
         var run =
                 new TestRun(settings(3))
                         .during(1000, 60_000, new Crash(List.of(), Selector.of(N0)))

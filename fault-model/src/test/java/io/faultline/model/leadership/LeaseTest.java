@@ -48,7 +48,7 @@ class LeaseTest {
 
     /// It was renewed at 10 s for the last time.
     @Test
-    void itEndsForItsHolderAndForTheStoreAtTheSameTimeIfBothClocksAreRight() {
+    void withAccurateClocksALeaseExpiresSimultaneouslyForHolderAndStore() {
         assertThat(story(run().at(12_000, ALONE).until(60_000)))
                 .containsExactlyInAnyOrder(
                         "0 LeaderElected n0 1",
@@ -77,14 +77,14 @@ class LeaseTest {
     }
 
     @Test
-    void withoutTheStoreNobodyLeads() {
+    void noLeaderIsElectedWhileTheLeaseStoreIsDown() {
         var lost = new Crash(List.of(), Selector.of(Topology.COORDINATOR));
         assertThat(story(run().at(12_000, lost).until(100_000)))
                 .containsExactly("0 LeaderElected n0 1", "40000 LeaderSteppedDown n0 1 LEASE_OVER");
     }
 
     @Test
-    void itIsRenewedBeforeItEnds() {
+    void theRenewalIntervalMustBeShorterThanTheLease() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> RecordCopier.in(LEASE, "renew", Duration.ofSeconds(30)))
                 .withMessage("renew must be longer than 0 and shorter than the lease");

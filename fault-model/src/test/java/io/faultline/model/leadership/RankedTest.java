@@ -48,7 +48,7 @@ class RankedTest {
     }
 
     @Test
-    void unlessTheyNeedAMajority() {
+    void onlyTheMajoritySideOfASplitHasALeaderIfAMajorityIsRequired() {
         var presence = RecordCopier.in(Elections.PRESENCE, "majority", true);
         var run =
                 run(new LowestId(presence, Elections.HANDOVER))
@@ -62,7 +62,7 @@ class RankedTest {
     }
 
     @Test
-    void whoComesFirstLeadsAgainWhenItIsBack() {
+    void theHighestRankedMemberLeadsAgainAfterItsRestart() {
         var run =
                 run(Elections.withoutVotes())
                         .during(1500, 20_000, new Crash(List.of(), Selector.of(new NodeId("n0"))))
@@ -73,7 +73,7 @@ class RankedTest {
 
     /// Each view has a first one of its own, and each member is first in about as many.
     @Test
-    void onARingEachMemberComesFirstInItsShareOfTheViews() {
+    void ringOrderRanksEachMemberFirstAboutEquallyOften() {
         int[] first = new int[10];
         for (long view = 1; view < 1024; view++) {
             first[RingOrder.first(BitSet.valueOf(new long[] {view}))]++;
@@ -95,7 +95,7 @@ class RankedTest {
     }
 
     @Test
-    void aMemberMustBeHeardMoreOftenThanItMayBeSilent() {
+    void theHeartbeatIntervalMustBeShorterThanTheTimeout() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new Presence(Duration.ofSeconds(5), Duration.ofSeconds(5), false))
                 .withMessage("heartbeat must be longer than 0 and shorter than timeout");

@@ -63,7 +63,7 @@ class SelfStopTest {
     }
 
     @Test
-    void aLeaderThatSeesNoQuorumStepsDownAndNobodyBesideItWantsToLead() {
+    void aLeaderWithoutAQuorumStepsDownAndItsFollowerStartsNoElection() {
         for (var reaction : List.of(Reaction.STEP_DOWN, Reaction.REFUSE_ALL, Reaction.PAUSE)) {
             var run = split(Optional.of(reaction));
             assertThat(run.brief(LeaderSteppedDown.class))
@@ -73,7 +73,7 @@ class SelfStopTest {
     }
 
     @Test
-    void withoutThatItLeadsUntilItHearsOfAnother() {
+    void withoutSelfStopAMinorityLeaderStepsDownOnlyWhenItSeesALaterTerm() {
         for (var run : List.of(split(Optional.empty()), split(Optional.of(Reaction.REFUTE)))) {
             assertThat(run.brief(LeaderSteppedDown.class))
                     .containsExactly("90000 LeaderSteppedDown n0 1 LATER_TERM");

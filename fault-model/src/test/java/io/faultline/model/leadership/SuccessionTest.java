@@ -61,7 +61,7 @@ class SuccessionTest {
     }
 
     @Test
-    void theLeaderRecoversWhatHasFailed() {
+    void theLeaderRecoversAFailedShard() {
         var run =
                 new TestRun(settings(State.REPLICATED).withHeartbeats())
                         .at(1200, new Crash(TestRun.partitions(3), Selector.NOBODY))
@@ -76,7 +76,7 @@ class SuccessionTest {
     /// The buckets of n3 and n4 are where they were not at the start when the next leader takes
     /// over.
     @Test
-    void theNextLeaderHasNoBucketForgotten() {
+    void noBucketIsLostAcrossALeaderChange() {
         var buckets =
                 new BucketSettings(
                         14, 1, Optional.empty(), Optional.empty(), Duration.ofMillis(500));
@@ -115,7 +115,7 @@ class SuccessionTest {
     /// back before the leader was lost. It gets as much from the next as it would have.
     @ParameterizedTest
     @EnumSource
-    void whatWasUnderWayIsBegunAnewAndNoEntityIsLost(State state) {
+    void theNextLeaderRestartsAnUnfinishedRecoveryAndLosesNoEntity(State state) {
         var run =
                 new TestRun(settings(state))
                         .at(900, new Crash(TestRun.partitions(3), Selector.NOBODY))
@@ -138,7 +138,7 @@ class SuccessionTest {
 
     @ParameterizedTest
     @EnumSource
-    void onlyWhoHasNoCopyHasToAsk(State state) {
+    void aNewLeaderWaitsForMembersOnlyIfItMustRebuildItsState(State state) {
         var run = new TestRun(settings(state)).at(1000, new Crash(List.of(), N0)).until(5000);
         var took = run.trace().all(LeaderReady.class).toList().getLast().took();
         // The old leader does not answer.
@@ -147,7 +147,7 @@ class SuccessionTest {
 
     /// All start again when there is no leader, and have forgotten what they knew, or not.
     @Test
-    void aCopyOnADiskOutlivesACrash() {
+    void onlyDurableLeaderStateSurvivesACrashOfAllMembers() {
         for (var state : List.of(State.REPLICATED, State.DURABLE)) {
             var run =
                     new TestRun(settings(state))
@@ -165,7 +165,7 @@ class SuccessionTest {
     /// The leader is cut off in the middle of a recovery. What it goes on to decide changes nothing
     /// once there is another.
     @Test
-    void whoHasNotHeardOfItsSuccessorMovesNoEntities() {
+    void aStaleLeaderMovesNoEntities() {
         var run =
                 new TestRun(settings(State.REPLICATED))
                         .at(
@@ -180,7 +180,7 @@ class SuccessionTest {
     }
 
     @Test
-    void whatInterferesWithRecoveriesDoesSoWhoeverLeads() {
+    void aRecoveryFaultAlsoAffectsTheNextLeader() {
         var failing =
                 new FailingRecovery(TestRun.partitions(0), Optional.of(1), RecoveryPhase.DETECTING);
         var run =
@@ -195,7 +195,7 @@ class SuccessionTest {
 
     /// Clients are served on by a leader that is cut off, but its partition is of no use in truth.
     @Test
-    void aPartitionIsOfUseIfItIsInTouchWithAMajority() {
+    void aShardCountsAsDownWhileItIsCutOffFromTheMajority() {
         var two = List.of(new NodeId("n0"), new NodeId("n1"));
         var run =
                 new TestRun(

@@ -14,14 +14,14 @@ class TickClockTest {
 
     @ParameterizedTest
     @CsvSource({"30,1000", "31,999", "129,901", "130,1000"})
-    void aSpanEndsWithATick(long now, long until) {
+    void aTimeoutExpiresOnATickBoundary(long now, long until) {
         assertThat(EACH_HUNDRED.until(1000, now)).isEqualTo(until);
         assertThat(EACH_HUNDRED.isOver(1000, now, now + until)).isTrue();
         assertThat(EACH_HUNDRED.isOver(1000, now, now + until - 1)).isFalse();
     }
 
     @Test
-    void withoutTicksItEndsAtTheExactTime() {
+    void withoutTicksATimeoutExpiresAtTheExactTime() {
         assertThat(EXACT.until(1000, 31)).isEqualTo(1000);
         assertThat(EXACT.isOver(1000, 31, 1030)).isFalse();
         assertThat(EXACT.isOver(1000, 31, 1031)).isTrue();

@@ -37,7 +37,7 @@ class LockstepTest {
     }
 
     @Test
-    void whileAllAreWellTheyWaitForTheNetworkAlone() {
+    void healthyShardsWaitOnlyForTheNetworkLatency() {
         var run = run(3).until(1000);
         assertThat(run.trace().all(SliceAwaited.class))
                 .hasSize(27)
@@ -47,7 +47,7 @@ class LockstepTest {
     /// P2 is gone. P1 and P3 go on without it after 200 ms, and the others wait for them, one slice
     /// later for each step away.
     @Test
-    void aDelaySpreadsByOneNeighbourASlice() {
+    void aDelayPropagatesByOneNeighbourPerSlice() {
         var run = run(7).at(50, new Crash(TestRun.partitions(2), Selector.NOBODY)).until(700);
         assertThat(run.trace().all(SliceAwaited.class).filter(it -> it.waited().toMillis() > 5))
                 .extracting(
@@ -70,13 +70,13 @@ class LockstepTest {
 
     /// It was paused for less than the others can bear.
     @Test
-    void whoIsLateIsWaitedFor() {
+    void neighboursWaitForABrieflyPausedShard() {
         var run = run(3).during(50, 200, new Pause(Selector.of(new NodeId("n2")))).until(1000);
         assertThat(run.trace().all(SliceAwaited.class)).allMatch(it -> it.missing().isEmpty());
     }
 
     @Test
-    void aNeighbourThatIsAheadCounts() {
+    void aNeighbourThatIsAheadIsNotReportedMissing() {
         var pace = new SliceProgress(TestRun.partitions(0).getFirst(), 3, 1);
         var others = TestRun.partitions(1, 2);
         assertThat(pace.neighbours()).isEqualTo(others);
@@ -90,14 +90,14 @@ class LockstepTest {
     }
 
     @Test
-    void aSliceTakesTime() {
+    void aSliceOfZeroLengthIsRejected() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new Lockstep(Duration.ZERO, Duration.ZERO, 1))
                 .withMessage("slice must be longer than 0; got 0.000s");
     }
 
     @Test
-    void whoIsAloneWaitsForNobody() {
+    void aSingleShardHasNoNeighboursToWaitFor() {
         assertThat(new SliceProgress(TestRun.partitions(0).getFirst(), 1, 3).missing())
                 .isEqualTo(List.of());
     }

@@ -51,7 +51,7 @@ class HealthChecksTest {
 
     @ParameterizedTest
     @EnumSource(Path.class)
-    void anAnswerInTimeStartsTheCountAnew(Path path) {
+    void aTimelyResponseResetsTheFailureCount(Path path) {
         var run =
                 run(path)
                         .during(5_000, 25_000, new Pause(N1))
@@ -62,7 +62,7 @@ class HealthChecksTest {
     }
 
     @Test
-    void whatHasCrashedIsStartedAgain() {
+    void aCrashedNodeIsRestarted() {
         var run = run(Path.QUEUE).at(5_000, new Crash(List.of(), N1)).until(90_000);
 
         assertThat(run.brief(NodeCrashed.class, NodeRestarted.class))
@@ -70,7 +70,7 @@ class HealthChecksTest {
     }
 
     @Test
-    void numbersThatMakeNoSenseAreRefused() {
+    void aPeriodOrFailureLimitOfZeroIsRejected() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() ->
                         new HealthChecks(

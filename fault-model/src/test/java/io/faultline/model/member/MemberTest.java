@@ -129,7 +129,7 @@ class MemberTest {
     @EnumSource(
             value = Reaction.class,
             names = {"STEP_DOWN", "REFUSE_WRITES", "REFUSE_ALL"})
-    void whoIsToldThatItHasFailedReactsUntilItIsRecovered(Reaction reaction) {
+    void aMemberDeclaredFailedStopsItselfUntilItIsRecovered(Reaction reaction) {
         var run = accused(members("declaredFailed", Optional.of(reaction))).until(20_000);
         assertThat(story(run))
                 .containsExactly(
@@ -138,7 +138,7 @@ class MemberTest {
     }
 
     @Test
-    void whoExitsIsDownUntilARecoveryStartsItsNode() {
+    void aMemberThatExitsStaysDownUntilARecoveryRestartsItsNode() {
         var run = accused(members("declaredFailed", Optional.of(Reaction.EXIT))).until(20_000);
         assertThat(story(run))
                 .containsExactly(
@@ -149,7 +149,7 @@ class MemberTest {
     }
 
     @Test
-    void nothingStartsANodeEarlierThanItsMemberRestarts() {
+    void aRecoveryCannotRestartANodeBeforeTheRestartDelayOfItsMember() {
         var run =
                 accused(
                                 members(
@@ -168,7 +168,7 @@ class MemberTest {
 
     /// A contradiction counts as a heartbeat, so silence is measured from there.
     @Test
-    void whoContradictsSuspicionIsNeverDeclaredFailed() {
+    void aMemberThatRefutesSuspicionIsNeverDeclaredFailed() {
         var refuting = members("declaredFailed", Optional.of(Reaction.REFUTE));
         var run = accused(refuting).until(20_000);
         assertThat(run.brief(StatusChanged.class))
@@ -186,7 +186,7 @@ class MemberTest {
         "BY_RECOVERY, 6325 StatusChanged P1 FAILED HEALTHY RECOVERED",
         "BY_HEARTBEAT, 6300 StatusChanged P1 FAILED HEALTHY HEARD"
     })
-    void whoContradictsItsFailureIsBelievedWhereAHeartbeatHeals(Healing healing, String back) {
+    void aRefutationHealsAFailedShardOnlyIfHealingIsByHeartbeat(Healing healing, String back) {
         var refuting = settings(members("declaredFailed", Optional.of(Reaction.REFUTE)));
         var run =
                 new TestRun(refuting.suspicion("healing", healing))
@@ -198,7 +198,7 @@ class MemberTest {
     }
 
     @Test
-    void whoLeadsFromThereIsToldToStepDown() {
+    void aLeaderOnANodeDeclaredFailedStepsDownUnlessTheMemberRefutes() {
         for (var reaction : List.of(Reaction.REFUTE, Reaction.STEP_DOWN, Reaction.REFUSE_ALL)) {
             var causes = new ArrayList<SelfStopCause>();
             new TestRun(
@@ -245,7 +245,7 @@ class MemberTest {
 
     /// Nothing passes between n1 and the coordinator for a minute.
     @Test
-    void othersPassOnWhatAMemberCannotBeTold() {
+    void peersRelayAFailureDeclarationToAMemberCutOffFromTheCoordinator() {
         var apart = new PartialSplit(N1, COORDINATOR, List.of());
         var listening = members("noQuorum", contact(Reaction.REFUSE_ALL, Contact.Until.QUORUM));
         assertThat(
@@ -263,7 +263,7 @@ class MemberTest {
     }
 
     @Test
-    void whatAMemberWasToldItRemembersInACrash() {
+    void aMemberRemembersAcrossACrashThatItWasDeclaredFailed() {
         assertThat(story(accused(members()).during(6200, 6210, CRASH).until(20_000)))
                 .containsExactly(
                         "6100 SelfStopped n1 DECLARED_FAILED REFUSE_ALL",
@@ -276,7 +276,7 @@ class MemberTest {
 
     /// The last signs of life came at 1000; more than 3 s have passed at the look at 5000.
     @Test
-    void whoDoesNotHearAMajorityStopsUntilItDoes() {
+    void aMemberWithoutAQuorumStopsUntilItRegainsTheQuorum() {
         var run = split(Reaction.REFUSE_ALL, new AtOnce()).until(40_000);
         assertThat(story(run))
                 .containsExactly(
@@ -302,7 +302,7 @@ class MemberTest {
 
     /// In truth, too, it is of no use.
     @Test
-    void whoPausesDoesNothingButListen() {
+    void aSelfPausedMemberCountsAsDownAndResumesWhenItHearsAQuorum() {
         var run = apart(Reaction.PAUSE, new AtOnce()).until(40_000);
         assertThat(run.brief(PartitionDown.class, PartitionUp.class))
                 .containsExactly("5000 PartitionDown P1 PAUSED", "10000 PartitionUp P1");
@@ -327,7 +327,7 @@ class MemberTest {
 
     /// What holds up a node from outside holds up its member, too.
     @Test
-    void aPauseFromOutsideOutlastsThatOfAMember() {
+    void aMemberResumesOnlyWhenBothItsOwnPauseAndAPauseFaultHaveEnded() {
         var within = apart(Reaction.PAUSE, new AtOnce()).during(6000, 7000, new Pause(N1));
         assertThat(story(within.until(40_000)))
                 .containsExactlyElementsOf(
@@ -342,7 +342,7 @@ class MemberTest {
     }
 
     @Test
-    void aMemberThatPausesHearsOthersHoweverSlowItsNodeIs() {
+    void aSelfPausedMemberOnASlowNodeStillReceivesHeartbeats() {
         var slow = new SlowNode(N1, 1, Duration.ofMillis(10));
         assertThat(story(apart(Reaction.PAUSE, new AtOnce()).at(0, slow).until(40_000)))
                 .last()
@@ -353,7 +353,8 @@ class MemberTest {
     /// writes.
     @ParameterizedTest
     @CsvSource({"STEP_DOWN, 0", "REFUSE_WRITES, 25", "REFUSE_ALL, 100"})
-    void whoRefusesDoesSoUntilItReturnsAndNobodyElseDoes(Reaction reaction, int refused) {
+    void onlyTheStoppedMemberRejectsOperationsAndOnlyUntilItReturns(
+            Reaction reaction, int refused) {
         var members = members("noQuorum", contact(reaction, Contact.Until.QUORUM));
         var asked = settings(RecordCopier.in(members, "declaredFailed", Optional.empty()));
         var clients =
@@ -376,7 +377,7 @@ class MemberTest {
 
     /// Whoever was refused asks again for the same.
     @Test
-    void aWriteDoesNotBecomeARead() {
+    void aRejectedWriteIsRetriedAsAWrite() {
         var members = members("noQuorum", contact(Reaction.REFUSE_WRITES, Contact.Until.QUORUM));
         var asked = settings(RecordCopier.in(members, "declaredFailed", Optional.empty()));
         var clients =
@@ -394,7 +395,8 @@ class MemberTest {
 
     @ParameterizedTest
     @CsvSource({"QUORUM, 1", "ALL, 0"})
-    void whoWaitsForAllWaitsForTheDeadToo(Contact.Until until, int returned) {
+    void aMemberThatWaitsForAllPeersDoesNotReturnWhileOnePeerIsDead(
+            Contact.Until until, int returned) {
         var run =
                 alone(members("noQuorum", contact(Reaction.REFUSE_ALL, until)))
                         .during(1200, 9200, CUT)
@@ -410,7 +412,7 @@ class MemberTest {
     /// too slow, by which it sends heartbeats.
     @ParameterizedTest
     @CsvSource({"3000, 1, 4000", "5000, 1, 6000", "5000, -100000, 6666", "7000, 1, 8000"})
-    void aLeaseEndsBeforeOrAfterOthersActByTheClockOfItsOwner(long lasts, int ppm, long end) {
+    void aLeaseExpiresByTheClockOfItsHolder(long lasts, int ppm, long end) {
         var run = leased(lasts).at(0, new ClockDrift(N1, ppm)).during(1200, 9200, CUT);
         assertThat(run.until(40_000).brief(SelfStopped.class))
                 .containsExactly(
@@ -426,13 +428,13 @@ class MemberTest {
     }
 
     @Test
-    void whoseHeartbeatsAreAnsweredKeepsItsLease() {
+    void aMemberKeepsItsLeaseWhileItsHeartbeatsAreAcknowledged() {
         assertThat(story(leased(3000).until(100_000))).isEmpty();
     }
 
     /// Nobody renews the lease of a member that was declared failed, though it is heard again.
     @Test
-    void whoWasDeclaredFailedGetsNoLeaseBeforeItIsRecovered() {
+    void aMemberDeclaredFailedGetsNoLeaseUntilItIsRecovered() {
         var slow =
                 new PhaseDurations(
                         Settings.millis(0),
@@ -464,7 +466,7 @@ class MemberTest {
     }
 
     @Test
-    void whoWakesUpFindsItsLeaseOver() {
+    void aMemberNoticesItsExpiredLeaseWhenItResumesFromAPause() {
         assertThat(story(leased(3000).during(1200, 5200, new Pause(N1)).until(40_000)))
                 .containsExactly(
                         "1200 NodePaused n1",
@@ -476,7 +478,7 @@ class MemberTest {
     // The return.
 
     @Test
-    void whoIsOnProbationReturnsWhenItHasBeenWellForLongEnough() {
+    void aMemberReturnsAfterStayingHealthyForTheProbationPeriod() {
         var probation = new OnProbation(Duration.ofSeconds(3));
         assertThat(story(apart(Reaction.REFUSE_ALL, probation).until(40_000)))
                 .containsExactly(
@@ -486,7 +488,7 @@ class MemberTest {
 
     /// It hears the others at 10000, and at 14000 has not heard them for too long again.
     @Test
-    void whoIsOnProbationBeginsItAnewWithEachReasonToStop() {
+    void losingTheQuorumAgainRestartsTheProbationPeriod() {
         var probation = new OnProbation(Duration.ofSeconds(5));
         var again = apart(Reaction.REFUSE_ALL, probation).during(10_500, 17_200, FROM_PEERS);
         assertThat(story(again.until(40_000)))
@@ -499,7 +501,7 @@ class MemberTest {
     /// The coordinator takes n1 to be healthy all the time, so its entities are given to others
     /// only when it comes back.
     @Test
-    void whoComesAsNewOwnsNothingUntilItHasItsShare() {
+    void aMemberThatRejoinsAsNewGivesUpItsEntitiesAndReturnsAfterRebalancing() {
         var run = apart(Reaction.REFUSE_ALL, new AsNew()).until(40_000);
         assertThat(
                         run.brief(
@@ -525,7 +527,7 @@ class MemberTest {
 
     /// It was declared failed and recovered before it had a quorum again.
     @Test
-    void whoWasReplacedAlreadyIsNotReplacedAgain() {
+    void aMemberAlreadyDeclaredFailedRejoinsAsNewWithoutASecondRecovery() {
         var run = split(Reaction.REFUSE_ALL, new AsNew()).until(40_000);
         assertThat(run.brief(MemberReturned.class, StatusChanged.class))
                 .containsExactly(
@@ -541,7 +543,7 @@ class MemberTest {
 
     /// It has 1000 entities.
     @Test
-    void whoMergesIsBusyForAWhile() {
+    void aMemberThatRejoinsByMergingReturnsOnlyAfterTheMergeTime() {
         var merging = new ByMerging(Duration.ofMillis(2));
         assertThat(story(apart(Reaction.REFUTE, merging).until(40_000)))
                 .containsExactly(
@@ -551,7 +553,7 @@ class MemberTest {
 
     @ParameterizedTest
     @CsvSource({"2, 60, 1", "2, 15, 0", "3, 60, 0"})
-    void whoStopsTooOftenStaysAway(int times, int within, int exits) {
+    void aMemberThatStopsTooOftenExitsPermanently(int times, int within, int exits) {
         var patience = new Patience(times, Duration.ofSeconds(within), Optional.empty());
         var run = flapping(patience).at(50_000, new OperatorHeal(new PartitionId(1))).until(90_000);
         assertThat(run.count(SelfStopped.class)).isEqualTo(3);
@@ -569,7 +571,7 @@ class MemberTest {
     }
 
     @Test
-    void whoStaysAwayForATimeComesBackAfterThat() {
+    void aMemberThatStopsTooOftenRestartsAfterTheConfiguredDowntime() {
         var away = Optional.of(Duration.ofSeconds(30));
         assertThat(story(flapping(new Patience(2, Duration.ofMinutes(1), away)).until(90_000)))
                 .endsWith(

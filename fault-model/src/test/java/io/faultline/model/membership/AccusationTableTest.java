@@ -26,7 +26,7 @@ class AccusationTableTest {
     }
 
     @Test
-    void whoWatchesAMemberCanAccuseIt() {
+    void anAccusationFromAWatcherIsAccepted() {
         assertThat(hearsay.hear(accusation(0, 0, 5))).isTrue();
         assertThat(hearsay.isAccused(ACCUSED)).isTrue();
         assertThat(hearsay.wanted(6, 2)).isEqualTo(ViewChange.NONE);
@@ -34,7 +34,7 @@ class AccusationTableTest {
     }
 
     @Test
-    void othersCannot() {
+    void anAccusationFromANonWatcherIsIgnored() {
         int watcher = rings.watcher(0, ACCUSED, view);
         int other =
                 view.members().filter(it -> it != ACCUSED && it != watcher).findFirst().orElse(0);
@@ -43,7 +43,7 @@ class AccusationTableTest {
     }
 
     @Test
-    void whoContradictsCannotBeAccusedOnTheSameRingAgain() {
+    void aMemberThatRefutesAnAccusationCannotBeAccusedAgainOnTheSameRing() {
         hearsay.hear(accusation(0, 0, 5));
         assertThat(hearsay.hear(new Note(ACCUSED, 1, 1))).isTrue();
         assertThat(hearsay.isAccused(ACCUSED)).isFalse();
@@ -79,7 +79,7 @@ class AccusationTableTest {
     }
 
     @Test
-    void whoWantsToJoinIsInTheNextViewOnce() {
+    void aJoinRequestIsAppliedToTheNextViewOnlyOnce() {
         var join = new Join(ACCUSED, 3);
         assertThat(hearsay.hear(join)).isTrue();
         var wanted = hearsay.wanted(7, 2);
@@ -90,7 +90,7 @@ class AccusationTableTest {
     }
 
     @Test
-    void withACutAllLeaveTogether() {
+    void cutDetectionRemovesConcurrentlyAccusedMembersInOneViewChange() {
         var careful = new AccusationTable(rings, 7, Optional.of(new Cut(4, 2)), view);
         for (int ring = 0; ring < 4; ring++) {
             careful.hear(accusation(ring, 0, 5));

@@ -31,18 +31,18 @@ class MembershipViewTest {
     }
 
     @Test
-    void byTheHashEachOfTenMembersLeadsInATenthOfTheViews() {
+    void ringHashOrderMakesEachOfTenMembersLeaderInATenthOfTheViews() {
         assertThat(IntStream.of(leads(LeaderOrder.RING_HASH)))
                 .allMatch(times -> times >= 0.09 * VIEWS && times <= 0.11 * VIEWS);
     }
 
     @Test
-    void byTheLowestNumberOneMemberLeadsInAll() {
+    void sortedIdOrderMakesTheLowestIdLeaderInEveryView() {
         assertThat(leads(LeaderOrder.SORTED_ID)).startsWith(VIEWS, 0, 0);
     }
 
     @Test
-    void membersThatCameToAViewInAnotherWayKnowTheSameLeader() {
+    void leaderAndCommitteeDoNotDependOnTheOrderOfViewChanges() {
         var one = MembershipView.first(10).next(left(3)).next(left(7));
         var other = MembershipView.first(10).next(left(7)).next(left(3));
         for (var order : LeaderOrder.values()) {
@@ -52,7 +52,7 @@ class MembershipViewTest {
     }
 
     @Test
-    void aLeaderGoesOnUntilItLeavesOrStartsAnew() {
+    void aLeaderKeepsItsTermUntilItLeavesOrRejoins() {
         var first = MembershipView.first(4);
         assertThat(first.next(left(2)).lead(LeaderOrder.SORTED_ID)).isEqualTo(new Lead(0, 1));
         assertThat(first.next(left(0)).lead(LeaderOrder.SORTED_ID)).isEqualTo(new Lead(1, 2));
@@ -69,7 +69,7 @@ class MembershipViewTest {
     }
 
     @Test
-    void ofTwoViewsWithOneNumberAllPreferTheSame() {
+    void viewsWithTheSameNumberAreOrderedConsistently() {
         var one = MembershipView.first(4).next(left(1));
         var other = MembershipView.first(4).next(left(2));
         var smaller = MembershipView.first(4).next(left(0, 3));

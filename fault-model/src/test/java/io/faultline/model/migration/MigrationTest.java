@@ -59,7 +59,7 @@ class MigrationTest {
 
     /// Bucket 0 has a replica on P1, and P2 gets one for that of the new owner.
     @Test
-    void replicasTakePart() {
+    void replicasParticipateInThePreparePhase() {
         var run = run(3, 1).at(0, new Migrate(0, P0, P2)).until(1000);
         assertThat(run.brief(MigrationPromised.class, BucketTaken.class, MigrationFinished.class))
                 .containsExactly(
@@ -71,7 +71,7 @@ class MigrationTest {
     }
 
     @Test
-    void theFormerOwnerKeepsAReplicaInExchangeForThatOfTheNewOne() {
+    void migratingToAReplicaSwapsRolesWithoutCopyingTheBucket() {
         var run =
                 run(3, 1).at(0, new Migrate(0, P0, P1)).at(500, new Migrate(0, P1, P0)).until(1000);
         assertThat(run.count(MigrationFinished.class)).isEqualTo(2);
@@ -80,7 +80,7 @@ class MigrationTest {
 
     /// The decision is lost twice, and comes a third time after 200 ms.
     @Test
-    void aDecisionIsRepeatedUntilItHasArrived() {
+    void aCommitIsRetransmittedUntilItArrives() {
         var lost = lost(MessageKind.MIGRATION_COMMIT);
         var run = run(2, 0).at(0, new Migrate(0, P0, P1)).during(0, 200, lost).until(1000);
         assertThat(run.brief(BucketReleased.class, BucketTaken.class, MigrationFinished.class))
@@ -91,7 +91,7 @@ class MigrationTest {
     }
 
     @Test
-    void whatComesTwiceIsDoneOnce() {
+    void duplicatedMessagesTakeEffectOnlyOnce() {
         var twice =
                 new MessageDuplication(
                         new Probability(1),
@@ -113,7 +113,7 @@ class MigrationTest {
 
     /// It had promised to take the bucket at 20 ms, and asks again as soon as it is back.
     @Test
-    void aPartitionInDoubtAsksWhenItIsBack() {
+    void anInDoubtShardAsksForTheOutcomeAfterItsRestart() {
         var run = run(2, 0).at(0, new Migrate(0, P0, P1)).during(30, 5000, crash(P1)).until(6000);
         assertThat(run.brief(MigrationSettled.class, BucketTaken.class))
                 .contains(
@@ -124,7 +124,7 @@ class MigrationTest {
 
     /// What is not written down yet is as if it had never been.
     @Test
-    void aPromiseThatIsNotWrittenDownIsForgotten() {
+    void aCrashBeforeThePromiseIsPersistedAbortsTheMigration() {
         var run =
                 run(2, 0, "prepare", new Constant(50e6))
                         .at(0, new Migrate(0, P0, P1))
@@ -136,7 +136,7 @@ class MigrationTest {
     }
 
     @Test
-    void whatWasDecidedButNotWrittenDownIsOff() {
+    void aCrashBeforeTheDecisionIsPersistedAbortsTheMigration() {
         var run =
                 run(2, 0, "write", new Constant(50e6))
                         .at(0, new Migrate(0, P0, P1))
@@ -150,7 +150,7 @@ class MigrationTest {
 
     /// Its letter is lost and it crashes before it could take the bucket back.
     @Test
-    void whoLetsGoFirstCanLoseABucket() {
+    void restoreOnTimeoutCanLoseABucketWhenTheOwnerCrashes() {
         var lost = lost(MessageKind.MIGRATION_COMMIT);
         var legacy = run(2, 0, "policy", CommitPolicy.RESTORE_ON_TIMEOUT);
         legacy.at(0, lost).at(0, new Migrate(0, P0, P1)).during(50, 1000, crash(P0)).until(2000);
@@ -171,7 +171,7 @@ class MigrationTest {
 
     /// The partition in doubt asks at 1020 ms.
     @Test
-    void withoutTheRecordOfAProposalItIsAborted() {
+    void aMigrationIsAbortedIfTheOwnerLosesItsProposalRecord() {
         assertThat(losingTheLog(30).brief(MigrationSettled.class))
                 .containsExactly("1060 MigrationSettled 0 P1 P0 1 ABORTED 1040");
     }
@@ -186,14 +186,14 @@ class MigrationTest {
     }
 
     @Test
-    void withTheMachineItsBucketsAreLost() {
+    void wipingANodeLosesItsUnreplicatedBuckets() {
         var run = run(2, 0).at(100, new Wipe(Selector.of(new NodeId("n0")))).until(200);
         assertThat(run.brief(BucketLost.class))
                 .containsExactly("100 BucketLost 0", "100 BucketLost 1");
     }
 
     @Test
-    void aPartitionRefusesWhatItCannotDo() {
+    void aMigrationIsRefusedIfTheSourceIsDownOrNotTheOwner() {
         var run =
                 run(2, 0)
                         .at(0, new Migrate(2, P0, P1))
@@ -208,7 +208,7 @@ class MigrationTest {
 
     /// An owner waits for the lock and for promises together no longer than that.
     @Test
-    void anOwnerDecidesWithinItsTime() {
+    void theTotalTimeoutCoversWaitingForTheLockAndForPromises() {
         var run =
                 run(2, 0, "retries", 100, "total", Duration.ofMillis(100))
                         .at(0, new Migrate(0, P0, P1))
@@ -222,7 +222,7 @@ class MigrationTest {
 
     /// 1000 migrations of one bucket, there and back, leave nothing behind.
     @Test
-    void nothingIsLeftOfWhatIsDone() {
+    void finishedMigrationsLeaveNoStateBehind() {
         var run = run(2, 0);
         for (int i = 0; i < 1000; i++) {
             run.at(100 * i, i % 2 == 0 ? new Migrate(0, P0, P1) : new Migrate(0, P1, P0));
@@ -236,7 +236,7 @@ class MigrationTest {
     }
 
     @Test
-    void theirOwnChoiceIsAnotherPartition() {
+    void periodicMigrationsNeverTargetTheSourceShard() {
         var run = run(3, 0, "every", Optional.of(new Constant(100e6))).until(10_000);
         assertThat(run.count(MigrationFinished.class)).isGreaterThan(200);
         assertThat(run.trace().all(MigrationBegun.class))
@@ -244,7 +244,7 @@ class MigrationTest {
     }
 
     @Test
-    void whatCannotWorkIsRefused() {
+    void aMigrationToTheSameShardOrATooShortTotalTimeoutIsRejected() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new Migrate(0, P1, P1))
                 .withMessage(

@@ -83,14 +83,14 @@ class PeersTest {
         "SLOWNESS, 1, 5, false, ACTIVE_RECONNECTION",
         "MESSAGE_LOSS, 1, 5, false, WAIT_FOR_HEAL",
     })
-    void eachTroubleHasItsRemedy(
+    void theRemedyDependsOnTheIncidentKindAndTheNumberOfAffectedPeers(
             Trouble trouble, int affected, int total, boolean strict, Remedy remedy) {
         assertThat(RemedyEscalation.against(trouble, affected, total, strict)).isEqualTo(remedy);
     }
 
     /// The last heartbeats are those of 10 s, so that they are silent for more than 15 s at 30 s.
     @Test
-    void theMajorityGoesOnAndTheOthersWait() {
+    void theMajorityExcludesTheMinorityUntilTheSplitHeals() {
         var run = run(5).during(12_000, 60_000, split(0, 1)).until(80_000);
         assertThat(run.trace().all(IncidentFound.class))
                 .hasSize(5)
@@ -121,7 +121,7 @@ class PeersTest {
 
     /// It is asked after 100, 300 and 600 ms, and answers.
     @Test
-    void aPeerThatIsThereAnswersWhenItIsAsked() {
+    void activeReconnectionResolvesAnIncidentIfThePeerIsAlive() {
         var run =
                 run(5, "heartbeat", Duration.ofSeconds(14))
                         .at(
@@ -133,7 +133,7 @@ class PeersTest {
     }
 
     @Test
-    void whoDoesNotAnswerIsGoneOnWithout() {
+    void failedReconnectionEscalatesToMajorityRule() {
         var run =
                 run(5).at(12_000, new Crash(TestRun.partitions(4), Selector.NOBODY))
                         .at(
@@ -160,7 +160,7 @@ class PeersTest {
     }
 
     @Test
-    void itDoesNotMatterInWhichOrderAndHowOftenViewsAreMerged() {
+    void mergingViewsIsCommutativeAssociativeAndIdempotent() {
         var random = new Random(7);
         for (int i = 0; i < 1000; i++) {
             var a = any(random);
@@ -177,7 +177,7 @@ class PeersTest {
     }
 
     @Test
-    void silenceIsLongerThanTheTimeBetweenHeartbeats() {
+    void theSilenceTimeoutMustBeLongerThanTheHeartbeatInterval() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> RecordCopier.in(PEERS, "heartbeat", Duration.ofSeconds(15)))
                 .withMessage("silence must be longer than heartbeat");

@@ -77,7 +77,7 @@ class SharedLogTest {
 
     /// From 12 s to 300 s, the two do nothing. The others go on at 30 s.
     @Test
-    void aMinorityIsSentWhatItHasMissed() {
+    void aMinorityCatchesUpByDeltasAfterALongSplit() {
         var run = run(5).during(12_000, 300_000, split(3, 4)).until(320_000);
         assertThat(run.count(OperationsDiscarded.class)).isZero();
         assertThat(run.trace().all(LogChosen.class)).hasSize(5).allMatch(it -> it.compared() == 5);
@@ -91,7 +91,7 @@ class SharedLogTest {
 
     /// The two go on by themselves until they notice at 30 s that they are too few.
     @Test
-    void theShorterLogIsGivenUp() {
+    void theMinorityDiscardsItsDivergentOperationsAfterASplit() {
         var run = run(5).during(12_000, 60_000, split(0, 1)).until(80_000);
         assertThat(run.trace().all(OperationsDiscarded.class))
                 .extracting(OperationsDiscarded::peer)
@@ -103,7 +103,7 @@ class SharedLogTest {
 
     /// Each half of four is enough, so both go on.
     @Test
-    void oneOfTwoHalvesHasWorkedForNothing() {
+    void oneSideOfAnEvenSplitDiscardsItsOperations() {
         var run = run(4).during(12_000, 60_000, split(0, 1)).until(80_000);
         assertThat(run.trace().all(OperationsDiscarded.class))
                 .isNotEmpty()
@@ -112,7 +112,7 @@ class SharedLogTest {
     }
 
     @Test
-    void whoHasCrashedCatchesUpBeforeItLeadsAgain() {
+    void aCrashedPeerCatchesUpAndNoOperationIsDiscarded() {
         var run =
                 run(5).during(12_000, 60_000, new Crash(TestRun.partitions(0), Selector.NOBODY))
                         .until(80_000);
@@ -123,7 +123,7 @@ class SharedLogTest {
 
     /// It says that it has a million operations more than it has, and is found out.
     @Test
-    void whoClaimsMoreThanItHasIsExcluded() {
+    void aPeerThatLiesAboutItsLogLengthIsExcluded() {
         var run =
                 run(5).during(0, 80_000, new LyingVotes(node(2), 1))
                         .during(12_000, 60_000, split(3, 4))
@@ -138,7 +138,7 @@ class SharedLogTest {
     /// Two of five are down, which one that is up denies. It knows better itself.
     @ParameterizedTest
     @CsvSource({"false, 3", "true, 1"})
-    void whoSpeaksForOthersHidesThatTheyAreDown(boolean lies, int incidents) {
+    void aLyingPeerHidesCrashesFromTheOtherPeers(boolean lies, int incidents) {
         var run =
                 run(5).during(12_000, 60_000, new Crash(TestRun.partitions(3, 4), Selector.NOBODY));
         if (lies) {
@@ -156,7 +156,7 @@ class SharedLogTest {
     /// Splits, crashes and lost messages of half a minute leave their marks, and half a minute
     /// later all work on together.
     @Test
-    void whateverHappensAllHaveOneLogInTheEnd() {
+    void allLogsConvergeAfterRandomFaults() {
         var hasty =
                 RecordCopier.in(
                         PeersTest.PEERS,
@@ -214,7 +214,7 @@ class SharedLogTest {
 
     @ParameterizedTest
     @CsvSource({"SEQUENCE_FIRST, 0", "MAJORITY_FIRST, 1"})
-    void eitherTheLongestLogWinsOrThatOfMostPeers(ForkChoice choice, int winner) {
+    void forkChoicePicksTheLongestLogOrTheLogOfTheMajority(ForkChoice choice, int winner) {
         var start = OperationLog.EMPTY.begun(1, 0).longer(10);
         var logs = new TreeMap<Integer, OperationLog>();
         logs.put(0, start.longer(5));
@@ -224,7 +224,7 @@ class SharedLogTest {
     }
 
     @Test
-    void logsAgreeUpToTheEndOfTheEpochThatBothHave() {
+    void theCommonPrefixOfTwoLogsEndsInTheirLastSharedEpoch() {
         var start = OperationLog.EMPTY.begun(1, 0).longer(10);
         var one = start.longer(5);
         var other = start.begun(2, 1).longer(3);
@@ -237,7 +237,8 @@ class SharedLogTest {
     /// Of 1000 entries, 500 operations change 394 on average.
     @ParameterizedTest
     @CsvSource({"60, OPERATIONS, 60", "500, DELTAS, 387", "1020, CHECKPOINT, 1020"})
-    void theMoreIsMissingTheLessIsSentOfEach(int missing, CatchUpBy by, int sent) {
+    void catchUpUsesOperationsDeltasOrACheckpointDependingOnTheLag(
+            int missing, CatchUpBy by, int sent) {
         var log = OperationLog.EMPTY.begun(1, 0).longer(missing);
         assertThat(CatchUp.between(OperationLog.EMPTY, log, LOG))
                 .isEqualTo(new CatchUp(by, missing, sent));

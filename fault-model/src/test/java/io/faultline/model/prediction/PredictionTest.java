@@ -56,7 +56,7 @@ class PredictionTest {
     }
 
     @Test
-    void aNodeThatHasLeftItsMachineDoesNotCrashWithIt() {
+    void aNodeThatMovesInTimeAvoidsThePredictedCrash() {
         var run = new TestRun(system(3)).at(1_000_000, N1).until(1_100_000);
         assertThat(run.brief(PredictionObserved.class::isInstance))
                 .containsExactly(
@@ -84,7 +84,7 @@ class PredictionTest {
     }
 
     @Test
-    void aMoveThatTakesTooLongIsNoUse() {
+    void aMoveThatTakesTooLongDoesNotAvoidTheCrash() {
         var slow = system(3, "takes", Optional.of(Settings.millis(600_000)));
         var run = new TestRun(slow).at(1_000_000, N1).until(1_100_000);
         assertThat(run.brief(PredictionObserved.class::isInstance))
@@ -108,7 +108,7 @@ class PredictionTest {
 
     /// So runs with and without it can be compared.
     @Test
-    void foresightDoesNotChangeWhoFails() {
+    void enablingPredictionDoesNotChangeTheTargetsOfFaults() {
         var blind = system(20, "recall", Probability.NEVER);
         var targets = targets(new TestRun(blind));
         assertThat(targets).hasSize(10).isEqualTo(targets(new TestRun(Settings.of(20))));
@@ -125,7 +125,7 @@ class PredictionTest {
     @Test
     @Tag("slow")
     @Tag("precision")
-    void theOracleIsAsGoodAsItIsSaidToBe() {
+    void theOracleAchievesItsConfiguredRecallAndPrecision() {
         var runs = Replications.run(10, 26, seed -> hundred(0.8, 0.5, seed));
         var avoided = Replications.of(runs, run -> run.count(FailureAvoided.class));
         var missed = Replications.of(runs, run -> run.count(FailureMissed.class));
@@ -165,7 +165,7 @@ class PredictionTest {
     /// A move costs c requests and a failure f. With precision p there are r / p moves for each
     /// failure, r being the recall, and r failures are avoided: that pays if p is more than c / f.
     @Test
-    void itPaysFromAPrecisionOnThatTheClosedFormSays() {
+    void predictionPaysOffAboveTheClosedFormBreakEvenPrecision() {
         int takes = 3;
         double move = takes * RATE;
         double failure = lost(Optional.empty()) / FAILURES;
@@ -227,7 +227,7 @@ class PredictionTest {
     }
 
     @Test
-    void withoutPrecisionThereWouldBeNoEndOfFalseAlarms() {
+    void aPrecisionOfZeroIsRejected() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> RecordCopier.in(EXACT, "precision", Probability.NEVER))
                 .withMessageContaining("precision must be above 0%");
@@ -246,7 +246,7 @@ class PredictionTest {
 
     /// What is measured at 5 min is read at 6, and the next machine has a disk in order.
     @Test
-    void aPredictorKnowsWhatNodesMeasure() {
+    void aCustomPredictorDecidesFromNodeTelemetry() {
         assertThat(
                         ofAPredictor(3)
                                 .brief(what ->

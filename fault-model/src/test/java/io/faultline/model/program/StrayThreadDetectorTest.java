@@ -45,7 +45,7 @@ class StrayThreadDetectorTest {
     }
 
     @Test
-    void aThreadOfAnActorThatIsNoProgramIsObserved() throws Exception {
+    void aThreadStartedOutsideAProgramIsReportedAsStray() throws Exception {
         var starter = watched();
         starter.run(); // Outside of a run it may have threads.
         var simulation = new Simulation(1);

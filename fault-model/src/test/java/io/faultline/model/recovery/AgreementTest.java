@@ -82,7 +82,7 @@ class AgreementTest {
 
     /// The permit is not back yet when the same partition fails again.
     @Test
-    void whoeverFailsAgainBeforeThePermitIsBackIsRecoveredAllTheSame() {
+    void aShardThatFailsAgainBeforeItsPermitIsReleasedIsStillRecovered() {
         var run = run(Agreement.EACH_STEP).twoReports(1000, 0).twoReports(1308, 0).until(9000);
         assertThat(run.count(AttemptFinished.class)).isEqualTo(2);
         assertThat(run.count(LockReleased.class)).isEqualTo(2);
@@ -98,7 +98,7 @@ class AgreementTest {
 
     /// Negative control: it does where nobody has to agree.
     @Test
-    void withoutAgreementItDoes() {
+    void withoutAgreementAControllerInTheMinorityStillStartsARecovery() {
         var run = run(Agreement.NONE);
         run.during(500, 9000, alone("n0", "n1")).twoReports(1000, 3).until(8000);
         assertThat(run.count(Paused.class)).isPositive();
@@ -128,7 +128,7 @@ class AgreementTest {
     }
 
     @Test
-    void theQuestionIsPutAgainWhenTheControllerHasStartedAgain() {
+    void aRestartedControllerRequestsAgreementAgain() {
         var crash = new Crash(List.of(), Selector.of(Topology.COORDINATOR));
         var run = run(Agreement.MAJORITY);
         run.twoReports(1000, 3).during(1005, 3000, crash).until(5000);

@@ -77,7 +77,7 @@ class BucketsTest {
     }
 
     @Test
-    void replicasAreDealtOverTheOthers() {
+    void replicasAreDistributedAcrossTheOtherShards() {
         assertThat(new TestRun(settings(buckets(8, 2))).until(1).brief(BucketPlaced.class))
                 .containsExactly(
                         "0 BucketPlaced 0 P0 [P1, P2] 500",
@@ -91,7 +91,7 @@ class BucketsTest {
     }
 
     @Test
-    void whoHasAReplicaTakesOverUntilTheOwnerIsBack() {
+    void aReplicaTakesOverABucketUntilItsOwnerReturns() {
         var run = p1Crashes(settings(buckets(8, 1))).until(1000);
         assertThat(run.brief(BucketTaken.class, BucketReleased.class))
                 .containsExactly(
@@ -125,7 +125,7 @@ class BucketsTest {
 
     /// The message that was sent at 152 is lost, and sent again 200, 400, 800 and 1600 ms later.
     @Test
-    void whoIsCutOffServesWhatOthersHaveTakenOverUntilItCanBeTold() {
+    void anIsolatedOwnerKeepsServingReassignedBucketsUntilItIsNotified() {
         var run =
                 new TestRun(settings(buckets(8, 1)))
                         .during(0, 2000, new Isolation(node(1), Direction.BOTH, List.of()))
@@ -146,7 +146,7 @@ class BucketsTest {
     /// P1 hears nothing of the coordinator until it owns its buckets again, by a new decision: what
     /// it served in between is out of date, so it waits until they are handed over.
     @Test
-    void whoNeverHeardThatItWasReplacedTakesItsBucketsAnew() {
+    void anOwnerThatMissedItsReplacementReacquiresItsBucketsInANewEpoch() {
         var run =
                 new TestRun(settings(buckets(8, 1)))
                         .during(
@@ -184,7 +184,7 @@ class BucketsTest {
 
     /// P1 sends its writes at 400 and 800 ms.
     @Test
-    void aReplicaThatLagsLacksWhatWasWrittenLast() {
+    void aLaggingReplicaTakesOverWithoutTheLatestWrites() {
         var lags =
                 new BucketSettings(
                         8,
@@ -200,7 +200,7 @@ class BucketsTest {
     /// Nothing is sent to those who take over. Then P0 and P2 send 500 entities each, and P1 works
     /// on them for 2 s from when the first batches are there, which take 100 ms.
     @Test
-    void whatIsSentBackCostsTime() {
+    void transferringBucketsBackToTheirOwnerTakesTime() {
         var costs =
                 new TransferSettings(
                         new Bytes(1000),
@@ -216,7 +216,7 @@ class BucketsTest {
 
     /// P1 stays away, so what it had is made on others after 2 s.
     @Test
-    void aReplicaThatIsMissingForTooLongIsMadeElsewhere() {
+    void aReplicaThatIsMissingForTooLongIsRecreatedOnAnotherShard() {
         var impatient =
                 new BucketSettings(8, 1, Optional.empty(), Optional.empty(), Duration.ofSeconds(2));
         var run =
@@ -310,7 +310,7 @@ class BucketsTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 163, 238, 239, 309, 444, 568})
-    void whateverHappensEachBucketThatIsLeftIsServedOnceInTheEnd(long seed) {
+    void everySurvivingBucketEndsUpWithExactlyOneOwnerAfterRandomFaults(long seed) {
         var run = chaos(seed);
         var served = new TreeMap<Integer, List<PartitionId>>();
         var lost = new TreeSet<Integer>();

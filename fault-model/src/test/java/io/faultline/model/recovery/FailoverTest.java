@@ -35,7 +35,7 @@ class FailoverTest {
     /// nodes are back at 35 s, nothing is left to take over.
     @ParameterizedTest
     @EnumSource(Healing.class)
-    void itTakesNoTimeToPromoteStandbysOfAPartitionThatOwnsNothing(Healing healing) {
+    void failoverOfAShardWithoutBucketsTakesNoTime(Healing healing) {
         var failover =
                 new Failover(Settings.millis(5000), Duration.ofMinutes(5), Fencing.EPOCH, true);
         var settings =

@@ -62,14 +62,14 @@ class RecoveryThrottleTest {
     }
 
     @Test
-    void withoutBrakesAllBeginTogether() {
+    void withoutThrottlingAllRecoveriesStartAtOnce() {
         assertThat(story(new TestRun(settings()).twoReports(1000, 0, 1, 2).until(60_000)))
                 .containsExactly(
                         "1000 LockGranted P0 0", "1000 LockGranted P1 0", "1000 LockGranted P2 0");
     }
 
     @Test
-    void aRateHasThemBeginOneAfterTheOther() {
+    void aRateLimitStaggersRecoveries() {
         var rate = settings("rate", Optional.of(new Rate(0.1)));
         assertThat(story(new TestRun(rate).twoReports(1000, 0, 1, 2).until(60_000)))
                 .containsExactly(
@@ -81,7 +81,7 @@ class RecoveryThrottleTest {
     }
 
     @Test
-    void aBurstBeginsTogether() {
+    void recoveriesWithinTheBurstLimitStartAtOnce() {
         var rate = settings("rate", Optional.of(new Rate(0.1)), "burst", 2);
         var run = new TestRun(rate).twoReports(1000, 0, 1, 2).twoReports(45_000, 3, 4);
         assertThat(run.until(60_000).brief(LockGranted.class))
@@ -95,7 +95,7 @@ class RecoveryThrottleTest {
 
     /// P0 and P7 have P1 as their heir, and P4 has P5.
     @Test
-    void aNodeTakesPartInOneAtATime() {
+    void aPerNodeLimitOfOneSerialisesRecoveriesThatShareANode() {
         var perNode = settings("perNode", Optional.of(1)).recovery("spread", Optional.of(1));
         assertThat(story(new TestRun(perNode).twoReports(1000, 0, 4, 7).until(60_000)))
                 .containsExactly(
@@ -106,7 +106,7 @@ class RecoveryThrottleTest {
     }
 
     @Test
-    void withoutHeirsEveryNodeTakesPartInEachRecovery() {
+    void withoutASpreadEveryRecoveryCountsAgainstTheLimitOfEveryNode() {
         var perNode = settings("perNode", Optional.of(2));
         assertThat(
                         new TestRun(perNode)
@@ -121,7 +121,7 @@ class RecoveryThrottleTest {
 
     /// Each takes 10 s, and the usual `lockTimeout` is 5 s.
     @Test
-    void whoIsHeldBackWaitsForAsLongAsItTakes() {
+    void aThrottledRecoveryWaitsBeyondTheLockTimeout() {
         var slow =
                 new PhaseDurations(
                         Settings.millis(0),
@@ -145,7 +145,7 @@ class RecoveryThrottleTest {
 
     /// Of eight, six are three quarters.
     @Test
-    void belowAFloorNothingBegins() {
+    void noRecoveryStartsWhileTooFewShardsAreAlive() {
         var floor = settings("alive", new Probability(0.75));
         var run = new TestRun(floor).twoReports(1000, 0, 1).twoReports(1100, 2);
         assertThat(story(run.until(60_000)))
@@ -179,7 +179,7 @@ class RecoveryThrottleTest {
 
     @ParameterizedTest
     @MethodSource("floors")
-    void nothingIsDoneAboutAWholeZoneUntilItIsHeard(String name, Object floor) {
+    void recoveriesOfAWholeFailedZoneWaitUntilItsHeartbeatsResume(String name, Object floor) {
         var run = new TestRun(zones(Healing.BY_RECOVERY, name, floor)).during(1200, 20_200, DOWN);
         assertThat(story(run.until(60_000)))
                 .containsExactly(
@@ -198,7 +198,7 @@ class RecoveryThrottleTest {
 
     @ParameterizedTest
     @MethodSource("floors")
-    void nothingIsMovedOfAZoneThatIsBackByItself(String name, Object floor) {
+    void throttlingAvoidsMovingEntitiesOfAZoneThatReconnects(String name, Object floor) {
         var run = new TestRun(zones(Healing.BY_HEARTBEAT, name, floor)).during(1200, 20_200, CUT);
         assertThat(run.until(60_000).count(EntitiesMoved.class)).isZero();
         assertThat(run.count(PhaseEntered.class)).isZero();
@@ -214,7 +214,7 @@ class RecoveryThrottleTest {
 
     /// One node is lost of a zone, so the zone is not whole.
     @Test
-    void whatHasNeighboursThatAreAliveIsRecovered() {
+    void recoveriesInAPartlyFailedZoneAreNotThrottled() {
         var zone = zones(Healing.BY_RECOVERY, "notWhole", Optional.of(Domain.ZONE));
         var run = new TestRun(zone).at(1200, new Crash(TestRun.partitions(4, 5, 6), NOBODY));
         assertThat(story(run.until(60_000)))
@@ -225,7 +225,7 @@ class RecoveryThrottleTest {
     /// Partitions fail at random, again and again, with all brakes at once.
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void nobodyIsForgotten(long seed) {
+    void everyThrottledShardIsEventuallyRecovered(long seed) {
         var all =
                 settings(
                                 "perNode",

@@ -62,7 +62,7 @@ class ScopeTest {
     }
 
     @Test
-    void aPartitionRefusesWhatIsForEntitiesThatAreOutOfService() {
+    void aPartlyRecoveredShardRejectsOperationsOnUnrestoredEntities() {
         var model = system(PARTIAL).with(Settings.workload(200, Settings.millis(0.1)));
         var run = new TestRun(model, 1).twoReports(0, 0).until(10_000);
         long done = ofP0(run, OperationCompleted.class);
@@ -78,7 +78,7 @@ class ScopeTest {
     }
 
     @Test
-    void anOperatorGetsTheRestBack() {
+    void anOperatorRetryRestoresTheRemainingEntities() {
         var run =
                 new TestRun(system(PARTIAL))
                         .twoReports(0, 0)
@@ -113,7 +113,7 @@ class ScopeTest {
     }
 
     @Test
-    void aStrategyThatMovesNoEntitiesHasNoScope() {
+    void aScopeIsRejectedForAStrategyThatMovesNoEntities() {
         assertThatIllegalArgumentException()
                 .isThrownBy(
                         () -> system(ROLLING).recovery("strategy", new Noop(Settings.millis(1))))

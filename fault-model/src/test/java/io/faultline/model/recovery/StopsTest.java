@@ -43,7 +43,7 @@ class StopsTest {
     }
 
     @Test
-    void allOthersGoOnWhileOneIsRecovered() {
+    void otherShardsKeepServingWhileOneShardIsRecovered() {
         var run =
                 run(Stops.FAILED)
                         .at(1000, new Crash(TestRun.partitions(1), Selector.NOBODY))
@@ -57,7 +57,7 @@ class StopsTest {
     }
 
     @Test
-    void allAreStoppedWhereTheSystemDoesThat() {
+    void aRecoveryPausesEveryShardIfStopsIsAll() {
         var run =
                 run(Stops.ALL)
                         .at(1000, new Crash(TestRun.partitions(1), Selector.NOBODY))
@@ -69,7 +69,7 @@ class StopsTest {
 
     /// It was suspected by mistake.
     @Test
-    void thePartitionThatIsRecoveredRefusesEverythingUntilThatIsOver() {
+    void aShardRejectsOperationsUntilItsRecoveryEnds() {
         var run = run(Stops.FAILED).twoReports(1000, 1).until(8000);
         assertThat(refused(run)).containsOnlyKeys(new PartitionId(1));
         assertThat(refused(run).get(new PartitionId(1))).isBetween(5L, 20L);

@@ -73,7 +73,7 @@ class TwoControllersTest {
     }
 
     @Test
-    void eachHasAViewAndRecoveriesOfItsOwn() {
+    void eachControllerHasItsOwnViewAndRecoveries() {
         var run = withDeputySince(0).at(1000, failed(1)).at(1100, failed(3, "Deputy")).until(3000);
         assertThat(by(run, "coordinator", StatusChanged.class))
                 .containsExactly("1000 P1 SUSPECTED", "1000 P1 FAILED", "1225 P1 HEALTHY");
@@ -90,14 +90,14 @@ class TwoControllersTest {
     }
 
     @Test
-    void onlyAMandateBesideThatOfTheCoordinatorIsObserved() {
+    void onlyTheTermOfAnAdditionalControllerIsRecorded() {
         assertThat(withDeputySince(700).until(1000).brief(MandateTaken.class))
                 .containsExactly("700 MandateTaken Deputy 2");
         assertThat(new TestRun(Settings.of(5)).until(1000).count(MandateTaken.class)).isZero();
     }
 
     @Test
-    void aControllerActsFromWhenOnItHasAMandate() {
+    void aControllerStartsRecoveriesOnlyOnceItsTermBegins() {
         var run = withDeputySince(2000).at(1000, failed(3, "Deputy")).until(4000);
         assertThat(by(run, "Deputy", QuorumJudged.class)).containsExactly("1000 P3 4", "2000 P3 4");
         assertThat(by(run, "Deputy", PhaseEntered.class)).first().isEqualTo("2000 P3 DETECTING");
@@ -105,7 +105,7 @@ class TwoControllersTest {
 
     /// The coordinator does not know that its term is over.
     @Test
-    void partitionsThatHaveHeardOfALaterTermPauseForNoEarlierOne() {
+    void shardsIgnorePauseRequestsFromAStaleTerm() {
         var run =
                 withDeputySince(0)
                         .at(1000, failed(1))
@@ -118,7 +118,7 @@ class TwoControllersTest {
     }
 
     @Test
-    void aControllerHoldsOneMandate() {
+    void appointingAControllerThatAlreadyLeadsFails() {
         var run = new TestRun(Settings.of(5));
         assertThatIllegalStateException()
                 .isThrownBy(() -> run.world().coordinator().appoint(2))
@@ -126,7 +126,7 @@ class TwoControllersTest {
     }
 
     @Test
-    void recoveriesSayWhoConductsThem() {
+    void theActorNameOfARecoveryIdentifiesItsController() {
         assertThat(List.of("recovery of P1", "recovery of P1 by Deputy", "Deputy", "barrier"))
                 .extracting(Recovery::controllerOf)
                 .containsExactly("coordinator", "Deputy", "Deputy", "barrier");

@@ -82,7 +82,7 @@ class UnreachableNodeTest {
     }
 
     @Test
-    void whoAnswersIsBackWhenThePhasesAreOver() {
+    void aReachableShardIsRecoveredAsSoonAsThePhasesEnd() {
         assertThat(attempts(p1Fails().until(60_000)))
                 .containsExactly("1225 AttemptFinished P1 1 true false");
         assertThat(attempts(p1Fails().at(500, CRASH).until(60_000)))
@@ -93,7 +93,7 @@ class UnreachableNodeTest {
     /// waits for the node.
     @ParameterizedTest
     @MethodSource("everythingThatSilencesANode")
-    void whoDoesNotAnswerIsBackOnlyWhenThatIsOver(Fault fault) {
+    void anUnreachableShardIsRecoveredOnlyAfterTheFaultEnds(Fault fault) {
         var run = p1Fails().during(500, 40_000, fault).until(39_999);
         assertThat(attempts(run)).containsExactly("6000 AttemptFinished P1 1 false false");
         assertThat(run.brief(Resumed.class)).containsExactly("6000 Resumed 5000");
@@ -115,14 +115,14 @@ class UnreachableNodeTest {
 
     @ParameterizedTest
     @MethodSource("strategies")
-    void noStrategyDoesWithoutAnAnswer(Strategy strategy) {
+    void noStrategyRecoversAnUnreachableShard(Strategy strategy) {
         var run = p1Fails("strategy", strategy).during(500, 40_000, CUT).until(39_999);
         assertThat(isBack(run)).isFalse();
         assertThat(isBack(run.until(60_000))).isTrue();
     }
 
     @Test
-    void whatIsBehindACutIsNotStartedEither() {
+    void aCrashedNodeIsNotRestartedWhileItIsIsolated() {
         for (var transfer : List.of(Optional.empty(), Optional.of(TRANSFER))) {
             var run = p1Fails("transfer", transfer).during(500, 40_000, CUT).at(600, CRASH);
             assertThat(run.until(39_999).count(NodeRestarted.class)).isZero();
@@ -148,7 +148,7 @@ class UnreachableNodeTest {
     }
 
     @Test
-    void whoIsFarAwayIsWaitedFor() {
+    void aRecoveryWaitsForTheResponseOfAHighLatencyNode() {
         var far = Settings.of(4).with(Settings.network(Settings.millis(400), Probability.NEVER));
         var run =
                 new TestRun(far.suspicion("policy", SuspicionPolicy.COUNTING)).twoReports(1000, 1);
@@ -157,7 +157,7 @@ class UnreachableNodeTest {
     }
 
     @Test
-    void anAnswerThatTheCoordinatorMissedIsAskedForAgain() {
+    void aRestartedCoordinatorProbesAgainForAResponseItMissed() {
         var coordinator = new Crash(List.of(), Selector.of(Topology.COORDINATOR));
         var run = p1Fails().during(500, 10_000, CUT).during(9000, 30_000, coordinator);
         assertThat(attempts(run.until(30_500)))
@@ -169,7 +169,7 @@ class UnreachableNodeTest {
     /// When the restart is over a crash keeps the node down, so it cannot say by itself that it
     /// could be started.
     @Test
-    void whatCanBeStartedAgainIsFoundOut() {
+    void aRecoveryRestartsACrashedNodeOnceItsRestartFaultEnds() {
         var run =
                 p1Fails()
                         .at(500, new Restart(N1, Settings.millis(20_000), false, Restart.Await.UP))

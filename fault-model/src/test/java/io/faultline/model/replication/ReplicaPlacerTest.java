@@ -45,7 +45,7 @@ class ReplicaPlacerTest {
 
     @ParameterizedTest
     @EnumSource(Placement.class)
-    void replicasAreApartAsFarAsCanBe(Placement placement) {
+    void replicasSpanAsManyFailureDomainsAsPossible(Placement placement) {
         assertThat(sites(12, 4).place(50, placement, chance("placement")))
                 .allSatisfy(ranks ->
                         assertThat(IntStream.of(ranks).map(rank -> rank / 3).distinct().count())
@@ -57,7 +57,7 @@ class ReplicaPlacerTest {
     }
 
     @Test
-    void inOrderTheFirstKeyIsWithTheLowestRanks() {
+    void inOrderPlacementUsesConsecutiveRanksStartingWithTheLowest() {
         assertThat(sites(5, 1).place(4, Placement.IN_ORDER, chance("placement")))
                 .containsExactly(
                         new int[] {0, 1, 2},
@@ -67,7 +67,7 @@ class ReplicaPlacerTest {
     }
 
     @Test
-    void copysetsAreAsFewAsCanBe() {
+    void copysetPlacementUsesTheMinimumNumberOfReplicaSets() {
         var sets = sites(120, 1).place(1000, Placement.COPYSETS, chance("placement"));
         assertThat(sets.stream().map(Arrays::toString).distinct()).hasSize(40);
         assertThat(sets.stream().flatMapToInt(IntStream::of).distinct()).hasSize(120);
@@ -76,7 +76,7 @@ class ReplicaPlacerTest {
     /// Eight of 120 nodes are lost; 0.00797 by inclusion and exclusion. Of random placements the
     /// same is true only if there are as few sets.
     @Test
-    void fewSetsAreSeldomLostWhole() {
+    void theDataLossProbabilityOfCopysetsMatchesTheClosedForm() {
         int trials = PRECISE ? 2_000_000 : 200_000;
         var sets = sites(120, 1).place(40, Placement.COPYSETS, chance("placement"));
         var lost = new Proportion(losses(sets, 120, 8, trials), trials);
@@ -107,7 +107,7 @@ class ReplicaPlacerTest {
 
     /// Each partition shares keys with up to ten others, and five times as many sets can be lost.
     @Test
-    void aWiderScatterSharesRepairsAndLosesMoreOften() {
+    void aLargerScatterWidthSpreadsReplicasAndRaisesTheLossProbability() {
         assertThat(chanceOfLoss(120, 8, 1)).isCloseTo(0.00797009, within(1e-8));
         int drawn = PRECISE ? 4000 : 400;
         int trials = 500;
@@ -139,7 +139,7 @@ class ReplicaPlacerTest {
     /// seldom as the same formula says.
     @Test
     @Tag("slow")
-    void thePublishedChancesAreFound() {
+    void dataLossProbabilitiesMatchTheCopysetsPaper() {
         var sets = sites(5000, 1).place(1666, Placement.COPYSETS, chance("placement"));
         assertThat(
                         new Proportion(losses(sets, 5000, 50, 3_000_000), 3_000_000)

@@ -83,7 +83,7 @@ class ReplicationTest {
     }
 
     @Test
-    void aWriteIsConfirmedWhenItIsOnTheDisk() {
+    void aWriteIsAcknowledgedOnlyAfterItIsFlushed() {
         var flush =
                 Optional.of(
                         new Flush(
@@ -107,7 +107,7 @@ class ReplicationTest {
     }
 
     @Test
-    void aCrashTakesWhatWasConfirmedAndNotFlushed() {
+    void aCrashLosesAcknowledgedButUnflushedWrites() {
         var run = lazy(OnDamage.REFUSE).at(0, WRITE).at(7000, WRITE);
         run.during(8000, 9000, crash(0, 1, 2)).at(10_000, READ).until(12_000);
         assertThat(run.brief(KeyWritten.class, AnswersForgotten.class, KeyRead.class))
@@ -127,7 +127,7 @@ class ReplicationTest {
 
     @ParameterizedTest
     @MethodSource("harmless")
-    void whoeverStopsInGoodOrderOrIsKilledForgetsNothing(Fault stop) {
+    void aGracefulStopOrAKillLosesNoWrite(Fault stop) {
         var run = lazy(OnDamage.REFUSE).at(7000, WRITE).during(8000, 9000, stop);
         run.at(10_000, READ).until(12_000);
         assertThat(run.brief(AnswersForgotten.class, KeyRead.class))
@@ -138,7 +138,7 @@ class ReplicationTest {
     /// it.
     @ParameterizedTest
     @CsvSource({"FORGET, 20040 KeyRead 0 0 2 19960 40", "REFUSE, 21000 ReadFailed 0 1 2"})
-    void whoeverFindsItsDiskCorruptRefusesOrForgets(OnDamage onDamage, String read) {
+    void aReplicaWithACorruptJournalRefusesToServeOrLosesWrites(OnDamage onDamage, String read) {
         var both = Selector.of(new NodeId("n0"), new NodeId("n1"));
         var run = lazy(onDamage).during(0, 5500, new DiskCorruption(both)).at(0, WRITE);
         run.at(6000, WRITE).during(16_000, 17_000, crash(0, 1)).at(20_000, READ).until(22_000);
@@ -152,7 +152,7 @@ class ReplicationTest {
         "QUORUM, 40, 100",
         "ALL, 100, ",
     })
-    void aWriteTakesAsLongAsTheSlowestOfThoseThatItNeeds(
+    void aWriteWaitsForTheSlowestReplicaThatItsConsistencyLevelRequires(
             Consistency level, long allUp, Long firstDown) {
         assertThat(run("write", level).at(0, WRITE).until(2000).brief(KeyWritten.class))
                 .containsExactly(allUp + " KeyWritten 0 1 " + allUp);
@@ -165,7 +165,7 @@ class ReplicationTest {
     }
 
     @Test
-    void aQuorumDoesWithoutOneReplicaButNotWithoutTwo() {
+    void aQuorumOfThreeReplicasToleratesOneCrashButNotTwo() {
         var one = run().at(0, crash(2)).at(10, WRITE).at(500, READ).until(2000);
         assertThat(one.count(KeyWritten.class) + one.count(KeyRead.class)).isEqualTo(2);
         var two = run().at(0, crash(1, 2)).at(10, WRITE).at(500, READ).until(2000);
@@ -175,7 +175,7 @@ class ReplicationTest {
 
     /// P0 and P1 confirm a write while P2 is down. Then P0 is lost, and P1 knows of it.
     @Test
-    void aReadFindsWhatAQuorumHasConfirmed() {
+    void aQuorumReadSeesAWriteAcknowledgedByAQuorum() {
         assertThat(readAfterLoss("read", Consistency.QUORUM))
                 .containsExactly("2100 KeyRead 0 1 0 0 100");
     }
@@ -204,7 +204,7 @@ class ReplicationTest {
     }
 
     @Test
-    void whoWasDownGetsWhatItMissedWithTheNextWrite() {
+    void aReplicaThatWasDownCatchesUpWithTheNextWrite() {
         var run = run().during(0, 1000, crash(2)).at(10, WRITE).at(2000, WRITE).until(3000);
         assertThat(run.brief(VersionStored.class))
                 .containsExactly(
@@ -216,14 +216,14 @@ class ReplicationTest {
     }
 
     @Test
-    void aReadRepairsWhatItFindsToBeOld() {
+    void readRepairUpdatesAStaleReplica() {
         assertThat(storedByP2("readRepair", true))
                 .containsExactly("2150 VersionStored P2 0 1 2140");
         assertThat(storedByP2()).isEmpty();
     }
 
     @Test
-    void replicasThatCompareThemselvesRepairEachOther() {
+    void antiEntropyUpdatesAStaleReplica() {
         assertThat(storedByP2("compare", Optional.of(Duration.ofSeconds(1)))).hasSize(1);
     }
 

@@ -33,7 +33,7 @@ class DiskFaultsTest {
     @TempDir Path place;
 
     @Test
-    void programsFeelThem() throws IOException {
+    void diskFaultsReachProgramsAsDelaysIoErrorsAndCorruptData() throws IOException {
         var root = Files.createDirectory(place.resolve("root"));
         Files.writeString(root.resolve("known"), "x");
         var command =

@@ -41,7 +41,7 @@ class HangingTest {
     }
 
     @Test
-    void oneThatWaitsForALockThatIsNeverReleased() {
+    void aThreadThatWaitsForAnAbandonedLockIsReportedAsStuck() {
         assertThat(seen(Owner.class, 35_000))
                 .singleElement()
                 .asString()
@@ -80,7 +80,7 @@ class HangingTest {
     }
 
     @Test
-    void twoThatWaitForEachOther() {
+    void twoDeadlockedThreadsAreBothReportedAsStuck() {
         assertThat(seen(Philosophers.class, 21_000))
                 .hasSize(2)
                 .allMatch(line -> line.contains("waits for a monitor that another thread has, at"))
@@ -108,7 +108,7 @@ class HangingTest {
     }
 
     @Test
-    void oneThatNeverWaitsUntilItDoes() {
+    void aBusyThreadIsReportedAsStuckUntilItBlocks() {
         assertThat(seen(Busy.class, 34_000))
                 .satisfiesExactly(
                         line ->

@@ -71,7 +71,7 @@ class JavaProcessTest {
     }
 
     @Test
-    void itsThreadsLiveInVirtualTime() {
+    void threadsRunInVirtualTime() {
         assertThat(printed(run().until(10_000)))
                 .containsExactly(
                         "0 begins 1",
@@ -81,7 +81,7 @@ class JavaProcessTest {
     }
 
     @Test
-    void aCrashEndsItAndTheNextStartHasStaticFieldsOfItsOwn() {
+    void aCrashEndsTheProcessAndARestartHasFreshStaticFields() {
         var run = run().during(2000, 3000, new Crash(List.of(), HERE)).until(10_000);
         assertThat(printed(run))
                 .containsExactly(
@@ -107,7 +107,7 @@ class JavaProcessTest {
     }
 
     @Test
-    void itsShutdownHooksRunBeforeItsNodeStops() {
+    void shutdownHooksRunBeforeTheNodeStops() {
         var run = run(Tidy.class).during(2000, 3000, new GracefulStop(HERE)).until(3500);
         assertThat(run.lines(List.of(Printed.class, ProgramExited.class, NodeStopped.class)))
                 .containsExactly(
@@ -147,7 +147,7 @@ class JavaProcessTest {
     }
 
     @Test
-    void itsClockIsThatOfItsNode() {
+    void aProcessSeesTheClockSkewAndDriftOfItsNode() {
         var run =
                 run(Watch.class)
                         .during(1500, 2500, new ClockSkew(HERE, new ClockStep(10_000_000_000L)))
@@ -159,7 +159,7 @@ class JavaProcessTest {
 
     /// Or else a search over many seeds would run out of them.
     @Test
-    void filesOfItsClassPathAreClosedWhenItEnds(@TempDir Path place) throws IOException {
+    void classPathFilesAreClosedWhenTheProcessEnds(@TempDir Path place) throws IOException {
         var jar = place.toRealPath().resolve("watch.jar");
         var type = Watch.class.getName().replace('.', '/') + ".class";
         try (var out = new JarOutputStream(Files.newOutputStream(jar))) {
@@ -192,7 +192,8 @@ class JavaProcessTest {
     /// A JVM stays while its user builds anew: for `faultline watch`, or the next test.
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void itIsWhatWasBuiltLast(boolean isInJar, @TempDir Path place) throws IOException {
+    void aNewRunLoadsRebuiltClassesAndResources(boolean isInJar, @TempDir Path place)
+            throws IOException {
         var classPath = isInJar ? place.resolve("built.jar") : place;
         var command =
                 ProcessSpecs.plain(NODE, List.of(classPath), Built.class.getName(), List.of());
@@ -257,7 +258,7 @@ class JavaProcessTest {
 
     /// A search would run out of memory, and before that spend its time on looking for some.
     @Test
-    void itsClassesAreForgottenWhenItsRunIsOver() {
+    void loadedClassesDoNotAccumulateAcrossRuns() {
         int before = 0;
         for (int i = 0; i < 20; i++) {
             var run = run(Waiting.class).during(2000, 3000, new Crash(List.of(), HERE));
@@ -294,7 +295,7 @@ class JavaProcessTest {
 
     /// The next run may need as much memory as this one did.
     @Test
-    void nothingIsLeftOfARunThatIsOver() {
+    void aFinishedRunIsGarbageCollected() {
         var simulation = over();
         // The threads of the JVM that carried it may still be ending at the first collection.
         for (int i = 0; i < 10 && simulation.get() != null; i++) {
@@ -314,7 +315,7 @@ class JavaProcessTest {
     }
 
     @Test
-    void itStandsStillWhileItsNodeIsPaused() {
+    void aProcessDoesNotRunWhileItsNodeIsPaused() {
         var run = run().during(500, 3000, new Pause(HERE)).until(10_000);
         assertThat(printed(run))
                 .containsExactly(

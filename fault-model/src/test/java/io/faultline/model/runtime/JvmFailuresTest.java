@@ -78,7 +78,7 @@ class JvmFailuresTest {
     }
 
     @Test
-    void aLinkageErrorInCodeOfTheJvmBreaksTheRunDownEvenIfTheProgramCatchesIt() {
+    void aLinkageErrorInSimulatorCodeAbortsTheRunEvenIfTheProgramCatchesIt() {
         assertThatThrownBy(() -> run(BrokenCallSite.class, "jvm"))
                 .isInstanceOf(SimulationException.class)
                 .hasMessageContaining("code of the simulator failed to link")
@@ -86,7 +86,7 @@ class JvmFailuresTest {
     }
 
     @Test
-    void aLinkageErrorInCodeOfTheProgramIsLeftToIt() throws IOException {
+    void aProgramCanCatchALinkageErrorInItsOwnCode() throws IOException {
         assertThat(ProgramOnDisk.printed(run(BrokenCallSite.class, "program")))
                 .containsExactly("caught BootstrapMethodError");
     }
@@ -158,7 +158,7 @@ class JvmFailuresTest {
     }
 
     @Test
-    void theSameCycleOnOneThreadIsNot() throws IOException {
+    void aCycleOfInitialisersOnOneThreadIsNotADeadlock() throws IOException {
         var run = run(Cycle.class, "thread");
         assertThat(run.trace().has(ThreadDeadlock.class)).isFalse();
         assertThat(ProgramOnDisk.printed(run)).containsExactly("2");

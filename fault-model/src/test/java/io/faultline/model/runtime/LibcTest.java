@@ -301,7 +301,7 @@ class LibcTest {
     }
 
     @Test
-    void anythingElseFailsWithAnExceptionThatSaysWhatToDo() throws IOException {
+    void unsupportedFunctionsAndLibrariesFailWithAnActionableException() throws IOException {
         assertThat(printed(Overreaches.class))
                 .satisfiesExactly(
                         line -> assertThat(line).isEqualTo("Optional.empty"),

@@ -34,7 +34,7 @@ class NeighboursTest {
 
     /// The machine goes on, so others need not wait for answers that never come.
     @Test
-    void whoIsKilledRefusesConnections() {
+    void theHostOfAKilledProgramRefusesConnections() {
         var run =
                 new TestRun(
                                 Settings.of(2).with(LATENCY),
@@ -50,7 +50,7 @@ class NeighboursTest {
     }
 
     @Test
-    void theyFeelItsLatencyAndItsFaults() {
+    void connectionsBetweenProgramsAreSubjectToLatencyAndFaults() {
         var run =
                 new TestRun(
                                 Settings.of(3).with(LATENCY),

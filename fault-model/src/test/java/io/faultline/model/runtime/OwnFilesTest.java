@@ -139,7 +139,7 @@ class OwnFilesTest {
     }
 
     @Test
-    void itCanReadItsLibrariesAndNotChangeThem() throws IOException {
+    void aProgramCanReadButNotModifyItsLibraries() throws IOException {
         var root = Files.createDirectory(place.resolve("root"));
         var words = Files.createDirectory(place.resolve("words")).resolve("words.txt");
         Files.writeString(words, "some");
@@ -184,13 +184,13 @@ class OwnFilesTest {
     }
 
     @Test
-    void classesThatItLoadsByItselfRunInVirtualTimeToo() throws IOException {
+    void classesFromACustomClassLoaderAlsoRunInVirtualTime() throws IOException {
         assertThat(run(Server.class, Files.createDirectory(place.resolve("root"))))
                 .containsExactly("0 true", "0 4096 MB");
     }
 
     @Test
-    void itsFolderIsItsRoot() throws IOException {
+    void aProgramSeesItsDirectoryAsTheFileSystemRoot() throws IOException {
         var root = place.resolve("root");
         Files.createDirectories(root.resolve("conf"));
         Files.createDirectories(root.resolve("tmp"));

@@ -57,7 +57,7 @@ class PinnedThreadTest {
 
     @ParameterizedTest
     @ValueSource(classes = {Syncs.class, Accepts.class})
-    void itDoesNotRunAfterAKill(Class<?> program, @TempDir Path directory) {
+    void aPinnedThreadDoesNotRunAfterAKill(Class<?> program, @TempDir Path directory) {
         var node = new NodeId("n0");
         var process =
                 new ProcessSpec(

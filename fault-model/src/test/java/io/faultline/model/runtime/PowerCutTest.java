@@ -69,7 +69,7 @@ class PowerCutTest {
     }
 
     @Test
-    void whatWasForcedIsThereAndOfTheRestAnyPart() throws IOException {
+    void fsyncedDataSurvivesAndUnsyncedDataMayBePartlyLost() throws IOException {
         var found = new TreeSet<String>();
         for (int seed = 0; seed < 60; seed++) {
             found.add(found(seed, 1000, CUT));
@@ -89,17 +89,17 @@ class PowerCutTest {
     }
 
     @Test
-    void afterHalfAMinuteAllIsThere() throws IOException {
+    void unsyncedDataIsDurableAfterThirtySeconds() throws IOException {
         assertThat(found(1, 31_000, CUT)).isEqualTo(ALL);
     }
 
     @Test
-    void aNewMachineHasNothing() throws IOException {
+    void aWipeLosesAllFiles() throws IOException {
         assertThat(found(1, 31_000, new Wipe(Selector.of(NODE)))).isEqualTo("nothing");
     }
 
     @Test
-    void theEndOfTheProgramAloneTakesNothing() throws IOException {
+    void aKillLosesNoWrittenData() throws IOException {
         for (int seed = 0; seed < 5; seed++) {
             assertThat(found(seed, 1000, new Kill(Selector.of(NODE)))).isEqualTo(ALL);
         }

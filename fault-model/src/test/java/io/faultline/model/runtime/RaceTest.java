@@ -45,7 +45,7 @@ class RaceTest {
     }
 
     @Test
-    void onlyInterruptionsShowIt() {
+    void aDataRaceShowsOnlyWithPreemption() {
         assertThat(counted(0)).containsExactly("200");
         assertThat(counted(50)).hasSizeGreaterThan(3).anyMatch(it -> !it.equals("200"));
         assertThat(counted(5, 50)).isEqualTo(counted(5, 50));

@@ -38,7 +38,7 @@ class RealCleanerTest {
     }
 
     @Test
-    void contentionForItsMonitorDoesNotStopAProgram() throws InterruptedException {
+    void contentionForTheCleanersMonitorDoesNotBlockAProgram() throws InterruptedException {
         var started = new CountDownLatch(1);
         var isOver = new AtomicBoolean();
         var rival =

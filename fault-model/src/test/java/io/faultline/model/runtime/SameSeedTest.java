@@ -44,14 +44,14 @@ class SameSeedTest {
     /// A hundred times with `-Dvalidation=true`.
     @Test
     @Tag("programs")
-    void againAndAgainInOneJvm() {
+    void repeatedRunsInOneJvmHaveTheSameFingerprint() {
         int times = Boolean.getBoolean("validation") ? 100 : 5;
         assertThat(IntStream.range(0, times).mapToObj(_ -> fingerprint(7)).distinct()).hasSize(1);
         assertThat(fingerprint(8)).isNotEqualTo(fingerprint(7));
     }
 
     @Test
-    void inAnotherJvmWithAnotherZoneAndLanguageAndUnderLoad() throws Exception {
+    void aJvmWithAnotherTimeZoneAndLocaleGivesTheSameFingerprint() throws Exception {
         assertThat(
                         inAnotherJvm(
                                 Child.class,

@@ -29,7 +29,7 @@ class SlowProcessorTest {
     @TempDir Path root;
 
     @Test
-    void programsFeelThem() {
+    void slowNodeAndThreadStarvationFaultsDelayProgramThreads() {
         var command =
                 RecordCopier.in(
                         new ProcessSpec(

@@ -56,7 +56,7 @@ class SocketProgramTest {
     }
 
     @Test
-    void theyDoWhatTheyDoOnLinux() throws IOException {
+    void simulatedSocketsBehaveLikeLinuxSockets() throws IOException {
         assertThat(virtual()).containsExactlyElementsOf(plain());
     }
 }

@@ -134,7 +134,7 @@ class ThreadSchedulingTest {
     }
 
     @Test
-    void aMethodThatHasNoRoomForPointsStillRuns(@TempDir Path directory) throws IOException {
+    void aMethodTooLargeForPreemptionPointsStillRuns(@TempDir Path directory) throws IOException {
         var main = MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_String.arrayType());
         int flags = ClassFile.ACC_PUBLIC | ClassFile.ACC_STATIC;
         Files.write(

@@ -96,7 +96,7 @@ class CascadeTest {
 
     @ParameterizedTest
     @CsvSource({"20, 0.05, 0.03, 2.166756, 0.358486", "100, 0.01, 0.008, 4.314051, 0.366032"})
-    void partsThatShareTheirLoadFailAsTheClosedFormSays(
+    void loadSharingCascadeSizesMatchTheClosedForm(
             int components, double disturbance, double passedOn, double mean, double none) {
         var system = new Shared(components, disturbance, passedOn);
         assertThat(system.mean()).isCloseTo(mean, within(1e-6));
@@ -130,7 +130,7 @@ class CascadeTest {
     }
 
     @Test
-    void failuresThatCauseOthersEndAsBorelAndTannerSay() {
+    void branchingCascadeSizesFollowTheBorelTannerDistribution() {
         assertThat(borelTanner(1, 0.5, 0)).isCloseTo(0.367879, within(1e-6));
         assertThat(borelTanner(1, 0.5, 5)).isCloseTo(0.037762, within(1e-6));
         var seen = epidemics(0.5);
@@ -180,7 +180,7 @@ class CascadeTest {
         " 5, 0.25, 0.02, 0.99317",
         "10, 0.18, 0.01, 0.01968",
     })
-    void neighboursFailAsFarAsTheFixedPointSays(
+    void thresholdCascadeSizesMatchTheFixedPointOfTheWattsModel(
             double degree, double threshold, double first, double size) {
         int nodes = PRECISE ? 10_000 : 4000;
         int graphs = PRECISE ? 20 : 4;

@@ -142,7 +142,7 @@ class DetectorTest {
     @Tag("slow")
     @ParameterizedTest
     @FieldSource("CASES")
-    void aDetectorThatKnowsWhenHeartbeatsWereDueIsAsGoodAsTheClosedFormSays(Case c) {
+    void theQualityOfServiceOfNfdSMatchesTheClosedForm(Case c) {
         long seconds = 50 + (long) ((PRECISE ? 50 : 15) * c.published().recurrence());
         var runs = runs(c.detector(1), c.loss(), c.latency(), seconds);
         agrees(Replications.of(runs, Quality::recurrence), c.published().recurrence(), PRECISION);
@@ -158,7 +158,8 @@ class DetectorTest {
     /// p^misses. Negative control: one more miss is borne.
     @ParameterizedTest
     @CsvSource({"0.1, 3, 1111.1", "0.1, 2, 111.11", "0.3, 3, 52.910"})
-    void missesInARowAreAsRareAsTheClosedFormSays(double loss, int misses, double published) {
+    void timeBetweenFalseSuspicionsFromMissedHeartbeatsMatchesTheClosedForm(
+            double loss, int misses, double published) {
         assertThat(1 / (Math.pow(loss, misses) * (1 - loss)))
                 .isCloseTo(published, within(published * 1e-4));
         assumeTrue(PRECISE || published < 1000, "rare mistakes need `.ci/validate precision`");
@@ -175,7 +176,7 @@ class DetectorTest {
     /// ends with the next heartbeat that comes: after 1 / (1 - p) periods on average. Negative
     /// control: a miss that counts when the next heartbeat is nearly due.
     @Test
-    void aMistakeOfMissesIsAsLongAsTheClosedFormSays() {
+    void durationOfFalseSuspicionsFromMissedHeartbeatsMatchesTheClosedForm() {
         double published = 1 / (1 - 0.2);
         assertThat(published).isEqualTo(1.25);
         for (var latency : List.of(new Constant(10e6), new Uniform(9e6, 11e6))) {
@@ -283,7 +284,7 @@ class DetectorTest {
     /// The last heartbeat left up to a second before the crash. Negative control: it is looked at
     /// silence once a second only, which takes half a second longer.
     @Test
-    void aTimeoutNoticesACrashWhenItIsOver() {
+    void aTimeoutDetectorSuspectsACrashOneTimeoutAfterTheLastHeartbeat() {
         isUniform(detectionTimes(timeout(1), 1000), 4.02, 5.02);
         var seldom = new Replications(detectionTimes(timeout(1000), 1000));
         assertThat(seldom.judge(4.52, 1)).isEqualTo(Verdict.DISAGREES);
@@ -296,7 +297,7 @@ class DetectorTest {
     }
 
     @Test
-    void aDetectorThatKnowsWhenHeartbeatsWereDueNoticesACrashInABoundedTime() {
+    void nfdSDetectsACrashInBoundedTime() {
         var detector =
                 new NfdS(
                         Duration.ofSeconds(2),

@@ -66,14 +66,14 @@ class ElectionTimeTest {
     }
 
     @Test
-    void withShortTimeoutsTheMeanAndTheLongestAreAsPublished() {
+    void withShortTimeoutsMeanAndMaximumDowntimeAreAsPublished() {
         var downtimes = sorted(PRECISE ? 1000 : 200, voters(2.5, 12, 24)::downtime);
         assertThat(mean(downtimes)).isBetween(PRECISE ? 31.0 : 28.0, PRECISE ? 40.0 : 43.0);
         assertThat(downtimes[downtimes.length - 1]).isLessThan(220);
     }
 
     @Test
-    void ifAllWaitEquallyLongNobodyIsElected() {
+    void noLeaderIsElectedWithoutRandomisedTimeouts() {
         var voters = voters(2.5, 150, 150);
         assertThat(
                         Replications.run(
@@ -85,7 +85,7 @@ class ElectionTimeTest {
 
     /// Negative control: one way takes 7.5 ms, as if the 15 ms were a round trip.
     @Test
-    void aLatencyThatIsThreeTimesAsLongIsNoticed() {
+    void triplingTheLatencyRaisesDowntimeAboveThePublishedRange() {
         assertThat(quantile(sorted(60, voters(7.5, 150, 155)::downtime), 0.5)).isGreaterThan(400);
         assertThat(mean(sorted(30, voters(7.5, 12, 24)::downtime))).isGreaterThan(60);
     }

@@ -39,7 +39,8 @@ class EscalationTimeTest {
         "1000, 2, 3.851",
     })
     @Tag("slow")
-    void itTakesAsLongAsExpected(int partitions, int permits, double seconds) {
+    void meanTimeToEscalationMatchesAnIndependentSimulation(
+            int partitions, int permits, double seconds) {
         assumeTrue(
                 PRECISE || seconds < LONG && partitions <= 100,
                 "long cases run in `.ci/validate precision`");

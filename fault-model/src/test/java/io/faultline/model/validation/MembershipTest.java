@@ -136,7 +136,7 @@ class MembershipTest {
         "8, 1, 0.00071", "8, 2, 0.00548", "8, 3, 0.02301", "8, 4, 0.06978",
         "9, 1, 0.00012", "9, 2, 0.00109", "9, 3, 0.00548", "9, 4, 0.01977"
     })
-    void twoFailuresAreTakenForOneAsOftenAsTheClosedFormSays(int high, int low, double published) {
+    void theConflictRateOfCutDetectionMatchesTheClosedForm(int high, int low, double published) {
         double expected = conflict(high, low);
         assertThat(expected).isCloseTo(published, within(6e-5));
         int trials = PRECISE ? 2_000_000 : 20_000;
@@ -184,7 +184,7 @@ class MembershipTest {
     /// turn: as many as there are records in a random order.
     @Test
     @Tag("slow")
-    void inAFixedOrderAsManyMembersLeadAsThereAreRecords() {
+    void withSortedIdOrderTheMeanNumberOfLeadersIsTheHarmonicNumber() {
         assertThat(harmonic(10)).isCloseTo(2.92897, within(1e-5));
         int runs = PRECISE ? 12_000 : 500;
         var leaders = Replications.of(runs, 10, seed -> leaders(10, Precedence.SORTED_ID, seed));
@@ -196,7 +196,7 @@ class MembershipTest {
 
     /// Negative control: where the order changes with the view, so does the leader.
     @Test
-    void whereTheOrderChangesWithTheViewManyMoreLead() {
+    void ringHashOrderProducesFarMoreLeadersThanSortedIdOrder() {
         var leaders = Replications.of(100, 10, seed -> leaders(10, Precedence.RING_HASH, seed));
         assertThat(leaders.judge(harmonic(10), 1)).isEqualTo(Verdict.DISAGREES);
         assertThat(leaders.mean()).isGreaterThan(7);

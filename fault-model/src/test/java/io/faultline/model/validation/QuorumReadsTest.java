@@ -45,7 +45,7 @@ class QuorumReadsTest {
         "3, TWO, ONE, 2, 0.88889",
         "5, TWO, TWO, 1, 0.70000",
     })
-    void aReadMissesAsManyWritesAsTheClosedFormSays(
+    void readStalenessMatchesTheClosedForm(
             int factor, Consistency write, Consistency read, int versions, double fresh) {
         int reads = PRECISE ? 60_000 : 3000;
         double precision = PRECISE ? 0.02 : 0.09;
@@ -87,7 +87,7 @@ class QuorumReadsTest {
     /// distribution. Negative control: all of them have to be.
     @ParameterizedTest
     @CsvSource({"3, 0.972", "5, 0.99144"})
-    void aMajorityIsThereAsOftenAsTheClosedFormSays(int factor, double available) {
+    void quorumReadAvailabilityMatchesTheClosedForm(int factor, double available) {
         assertThat(readsWith(factor, Consistency.QUORUM).judge(available, PRECISE ? 0.002 : 0.01))
                 .isEqualTo(Verdict.AGREES);
         assertThat(readsWith(factor, Consistency.ALL).judge(available, 1))

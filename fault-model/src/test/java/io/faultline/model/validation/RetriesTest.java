@@ -145,7 +145,7 @@ class RetriesTest {
 
     /// Load that is 5 % higher in the closed form must be noticed.
     @Test
-    void clientsAskAndAreRefusedAsOftenAsTheClosedFormSays() {
+    void attemptCountsAndRejectionRatesMatchTheClosedForm() {
         var expected = CASES.getFirst();
         var runs = Replications.run(REPLICATIONS, 27, seed -> measured(8, 3, APART, seed));
         var higher = fixedPoint(8.4, 3);
@@ -161,7 +161,7 @@ class RetriesTest {
 
     /// Negative control: clients that ask again soon find the same workers busy.
     @Test
-    void retriesThatAreNotFarApartAreNoticed() {
+    void closelySpacedRetriesDeviateFromTheClosedForm() {
         var runs = Replications.run(REPLICATIONS, 28, seed -> measured(8, 3, 1, seed));
         disagrees(Replications.of(runs, Case::blocked), CASES.getFirst().blocked());
     }
@@ -214,7 +214,7 @@ class RetriesTest {
     /// the interactive response time law (Lazowska et al., _Quantitative System Performance_, 1984,
     /// chapter 3): at most what the server can do, however many there are.
     @Test
-    void usersWaitForAServerThatIsTooSlow() {
+    void closedLoopUsersOfASaturatedServerObeyLittlesLaw() {
         int users = 20;
         var clients =
                 new ClientSettings(

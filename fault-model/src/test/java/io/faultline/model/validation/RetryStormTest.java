@@ -153,7 +153,7 @@ class RetryStormTest {
 
     @ParameterizedTest
     @CsvSource({"140, 1", "280, 0", "100, 1"})
-    void lessLoadRecoversWhenTheBacklogIsDone(int perSecond, int retries) {
+    void underLowerLoadTheServerRecoversOnceTheBacklogIsDrained(int perSecond, int retries) {
         double expected = backlogEnds(perSecond, retries);
         int runs = PRECISE ? 40 : 2;
         double mean =

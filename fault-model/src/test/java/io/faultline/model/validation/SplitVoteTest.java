@@ -90,7 +90,7 @@ class SplitVoteTest {
     /// One election in 1700, so that it takes many to tell; twice the latency must be noticed.
     @Test
     @Tag("slow")
-    void aLatencyOfAHundredthOfTheSpanSplitsAsFewAsTheClosedFormSays() {
+    void theSplitVoteRateMatchesTheClosedFormAtLowLatency() {
         int runs = 300_000;
         var voters = new Voters(Voters.between(1, 1), Voters.between(150, 250), 0, 0);
         long split =
@@ -123,7 +123,8 @@ class SplitVoteTest {
     /// Of ten members that is less often so than of four, which must be noticed.
     @ParameterizedTest
     @CsvSource({"4, 0.375, 10", "10, 0.246094, 4"})
-    void ifNoSideIsAMajorityNobodyIsElectedAndNeverAreTwo(int members, double expected, int other) {
+    void aRandomSplitElectsAtMostOneLeaderAndNoneWithoutAMajority(
+            int members, double expected, int other) {
         int runs = PRECISE ? 50_000 : 400;
         var election = RecordCopier.in(Elections.ofFive(), "first", Optional.empty());
         var leaders = Replications.run(runs, members, seed -> leaders(members, election, seed));
@@ -142,7 +143,7 @@ class SplitVoteTest {
 
     /// Negative control: members that ask nobody.
     @Test
-    void whoAsksNobodyLeadsOnBothSides() {
+    void leadershipWithoutVotingAllowsALeaderOnEachSideOfASplit() {
         var leaders = Replications.run(100, 1, seed -> leaders(4, Elections.withoutVotes(), seed));
         assertThat(leaders).anyMatch(count -> count > 1);
     }

@@ -148,7 +148,7 @@ class VectorClockTest {
     }
 
     @Test
-    void vectorClocksSayExactlyWhatHappenedBeforeWhat() {
+    void vectorClocksCaptureTheHappensBeforeRelationExactly() {
         var history = new History();
         var settings =
                 Settings.of(ACTORS)

@@ -35,7 +35,7 @@ class CircuitBreakerTest {
     }
 
     @Test
-    void itOpensAtTheFifthFailureInARowAndTriesAgainAMinuteLater() {
+    void theBreakerOpensAfterFiveConsecutiveFailuresAndHalfOpensAMinuteLater() {
         open();
         assertThat(ask(64, true)).isFalse();
         assertThat(ask(65, true)).isTrue();
@@ -46,7 +46,7 @@ class CircuitBreakerTest {
     }
 
     @Test
-    void aSuccessBeginsTheCountAnew() {
+    void aSuccessResetsTheFailureCount() {
         for (int second = 1; second <= 9; second++) {
             ask(second, second == 5);
         }
@@ -54,7 +54,7 @@ class CircuitBreakerTest {
     }
 
     @Test
-    void aTrialThatFailsOpensItForAnotherMinute() {
+    void aFailedTrialRequestReopensTheBreakerForAnotherMinute() {
         open();
         ask(65, true);
         ask(66, false);
@@ -63,7 +63,7 @@ class CircuitBreakerTest {
     }
 
     @Test
-    void noMoreThanThreeAreOnTrialAtOnce() {
+    void aHalfOpenBreakerAdmitsAtMostThreeTrialRequests() {
         open();
         var period = breaker.admit(65 * SECOND).orElseThrow();
         assertThat(breaker.admit(65 * SECOND)).isPresent();
@@ -74,7 +74,7 @@ class CircuitBreakerTest {
     }
 
     @Test
-    void whatWasAskedBeforeItOpenedSaysNothingAboutTheTrials() {
+    void aHalfOpenBreakerIgnoresFailuresOfRequestsFromBeforeItOpened() {
         var old = breaker.admit(0).orElseThrow();
         open();
         ask(65, true);
@@ -83,7 +83,7 @@ class CircuitBreakerTest {
     }
 
     @Test
-    void settingsWithoutAMeaningAreRefused() {
+    void settingsOfZeroAreRejected() {
         var minute = Duration.ofSeconds(60);
         assertThatIllegalArgumentException().isThrownBy(() -> new BreakerSettings(0, minute, 3));
         assertThatIllegalArgumentException().isThrownBy(() -> new BreakerSettings(5, minute, 0));
@@ -98,7 +98,8 @@ class CircuitBreakerTest {
     /// part of it.
     @ParameterizedTest
     @CsvSource({"0.5, 62, 0.984413", "0.3, 586.461, 0.746876"})
-    void itIsOpenAsOftenAsTheoryHasIt(double failing, double requests, double share) {
+    void requestsUntilOpeningAndTheOpenFractionMatchTheClosedForm(
+            double failing, double requests, double share) {
         var measured = Cycles.of(failing, 5, 20_000);
         assertThat(measured.requestsUntilOpen()).isCloseTo(requests, within(0.03 * requests));
         assertThat(measured.shareOpen()).isCloseTo(share, within(0.01));

@@ -128,7 +128,7 @@ class ImpatientClientsTest {
     }
 
     @Test
-    void anAnswerTakesItsWayBothWaysAndTheWork() {
+    void latencyIsTheRoundTripPlusTheServiceTime() {
         var run = run(clients());
         assertThat(run.count(RequestAnswered.class)).isBetween(900L, 1100L);
         assertThat(answers(run, a -> a.attempts())).containsOnlyKeys(1);
@@ -162,14 +162,14 @@ class ImpatientClientsTest {
     /// Negative control: nothing of what was sent into a cut arrives once it is over, unless a
     /// client still waits for it.
     @Test
-    void whatAClientHasGivenUpIsNotSentAgain() {
+    void anAbandonedRequestIsNotRetransmitted() {
         var run = disturbed(CUT, clients());
         assertThat(run.count(AnswerUnwanted.class)).isZero();
         assertThat(disturbed(PAUSE, clients()).count(AnswerUnwanted.class)).isBetween(150L, 250L);
     }
 
     @Test
-    void repetitionsWaitLongerEachTime() {
+    void retriesBackOffExponentially() {
         var backoff = new Backoff(Duration.ofSeconds(1), 2, Duration.ofHours(1), new None());
         var run = disturbed(CUT, clients("retries", 3, "backoff", Optional.of(backoff)));
         // A time-out and a wait of 1 s, then another and one of 2 s.
@@ -178,7 +178,7 @@ class ImpatientClientsTest {
     }
 
     @Test
-    void aBudgetLimitsRepetitions() {
+    void aRetryBudgetLimitsRetries() {
         var budget = Optional.of(new RetryBudget(new Probability(0.1), 10));
         var free = disturbed(CRASH, clients("retries", 5));
         var run = disturbed(CRASH, clients("retries", 5, "budget", budget));
@@ -191,7 +191,7 @@ class ImpatientClientsTest {
 
     /// Of three partitions one is recovered, and for that time all refuse operations.
     @Test
-    void clientsThatAreRefusedAskAgainToo() {
+    void clientsAlsoRetryRefusedRequests() {
         var patience = clients("retries", 100, "backoff", Optional.of(every(20)));
         var workload =
                 RecordCopier.in(
@@ -222,7 +222,7 @@ class ImpatientClientsTest {
     }
 
     @Test
-    void usersWaitForAnAnswerBeforeTheyGoOn() {
+    void closedLoopUsersWaitForAResponseBeforeTheNextRequest() {
         var users = disturbed(CRASH, clients("users", Optional.of(20)));
         // Each of them fails once a second, or a little less often.
         assertThat(users.count(RequestFailed.class)).isBetween(40L, 60L);
@@ -255,7 +255,7 @@ class ImpatientClientsTest {
     }
 
     @Test
-    void whoIsRejectedIsCountedOnceHoweverOftenItMayAsk() {
+    void aRejectedRequestIsCountedOnceDespiteRetriesAndHedging() {
         long all = run(clients()).count(RequestAnswered.class);
         for (var users : List.of(Optional.<Integer>empty(), Optional.of(20))) {
             var run =
@@ -283,7 +283,7 @@ class ImpatientClientsTest {
     }
 
     @Test
-    void aBulkheadLimitsHowManyWaitForOnePartition() {
+    void aBulkheadLimitsOutstandingRequestsPerShard() {
         var run = disturbed(CUT, clients("bulkhead", Optional.of(10)));
         var causes = count(run.trace().all(RequestFailed.class).map(RequestFailed::cause));
         assertThat(causes).containsOnlyKeys(FailureCause.TIMED_OUT, FailureCause.BULKHEAD_FULL);
@@ -292,7 +292,7 @@ class ImpatientClientsTest {
     }
 
     @Test
-    void regularRequestsComeAtTheSameDistance() {
+    void regularArrivalsAreEvenlySpaced() {
         var run = run(clients(), "arrivals", Arrivals.REGULAR);
         assertThat(run.count(RequestAnswered.class)).isBetween(999L, 1000L);
         assertThat(answers(run, RequestAnswered::latency)).containsOnlyKeys(Duration.ofMillis(11));
@@ -326,14 +326,14 @@ class ImpatientClientsTest {
     }
 
     @Test
-    void aServerWithoutLimitsWorksForClientsThatAreGone() {
+    void aServerWithoutLoadSheddingProcessesAbandonedRequests() {
         var run = overloaded(oneWorker());
         assertThat(shed(run)).isEmpty();
         assertThat(run.count(AnswerUnwanted.class)).isGreaterThan(2000);
     }
 
     @Test
-    void aFullQueueRefuses() {
+    void aFullQueueRejectsRequests() {
         var run = overloaded(oneWorker("queue", Optional.of(50)));
         assertThat(shed(run)).containsOnlyKeys(ShedCause.QUEUE_FULL);
         assertThat(longest(run)).isBetween(55L, 62L);
@@ -341,7 +341,7 @@ class ImpatientClientsTest {
     }
 
     @Test
-    void whatHasExpiredIsDropped() {
+    void expiredRequestsAreDropped() {
         var run = overloaded(oneWorker("dropExpired", true));
         assertThat(shed(run)).containsOnlyKeys(ShedCause.EXPIRED);
         // Under overload the next one has always waited until just before its time is over, so the
@@ -354,7 +354,7 @@ class ImpatientClientsTest {
     }
 
     @Test
-    void loadIsShedWhenTheNextOneHasWaitedForTooLong() {
+    void loadIsShedWhenTheQueueingDelayExceedsTheLimit() {
         var run = overloaded(oneWorker("shedAfter", Optional.of(Duration.ofMillis(100))));
         assertThat(shed(run)).containsOnlyKeys(ShedCause.OVERLOAD);
         assertThat(longest(run)).isBetween(100L, 350L);
@@ -398,7 +398,7 @@ class ImpatientClientsTest {
 
     /// Nothing of this is drawn or observed for clients that wait for ever.
     @Test
-    void patientClientsSendNoRequests() {
+    void aWorkloadWithoutClientSettingsRecordsNoAnsweredRequests() {
         var run = new TestRun(Settings.of(1).with(Settings.workload(100, Settings.millis(1))), 1);
         assertThat(run.until(2000).lines((Observed o) -> o instanceof RequestAnswered)).isEmpty();
     }

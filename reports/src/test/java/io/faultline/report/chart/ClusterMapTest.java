@@ -38,7 +38,7 @@ class ClusterMapTest {
     private final TraceBuilder trace = new TraceBuilder();
 
     @Test
-    void aNodeLooksAsItReallyIsAndAsItIsTakenToBe() {
+    void aNodeShowsBothItsActualStateAndItsSuspectedStatus() {
         trace.place(3)
                 .at(1000, new PartitionDown(P1, DownCause.CRASHED))
                 .at(2000, TraceBuilder.suspected(P1, StatusReason.HEARTBEAT_MISS))
@@ -58,7 +58,7 @@ class ClusterMapTest {
     }
 
     @Test
-    void bucketsAreWhereTheyAreServed() {
+    void bucketsAreShownOnTheNodesThatServeOrReplicateThem() {
         trace.place(2);
         for (int bucket = 0; bucket < 4; bucket++) {
             trace.at(0, new BucketPlaced(bucket, P0, List.of(P1), 10));
@@ -75,7 +75,7 @@ class ClusterMapTest {
     }
 
     @Test
-    void whoLeadsIsWhomAMajorityFollows() {
+    void aNodeIsShownAsLeaderOnlyOnceAMajorityFollowsIt() {
         trace.place(3)
                 .at(1000, new LeaderElected(new NodeId("n2"), 1))
                 .at(1500, new LeaderFollowed(new NodeId("n0"), new NodeId("n2"), 1));
@@ -89,7 +89,7 @@ class ClusterMapTest {
     }
 
     @Test
-    void aCoordinatorThatIsDownIsInChargeOfNothing() {
+    void aCrashedCoordinatorIsNotShownAsInCharge() {
         trace.place(1).at(1000, new NodeCrashed(Topology.COORDINATOR));
 
         var map = map(List.of());
@@ -99,7 +99,7 @@ class ClusterMapTest {
     }
 
     @Test
-    void cutsHaveSides() {
+    void aNetworkSplitShowsItsSidesAndDirection() {
         trace.place(3).at(5000, new PartitionUp(P0));
         var one = List.of(new NodeId("n0"));
         var others = List.of(new NodeId("n1"), new NodeId("n2"));

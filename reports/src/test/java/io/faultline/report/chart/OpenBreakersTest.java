@@ -28,7 +28,7 @@ class OpenBreakersTest {
     }
 
     @Test
-    void timesThatOverlapAreOneAndTheLastOneMayGoOnToTheEnd() {
+    void overlappingIntervalsAreMergedAndAnUnfinishedIntervalLastsToTheEndOfTheRun() {
         var trace =
                 new TraceBuilder()
                         .at(1000, breaker(P0, BreakerState.CLOSED, BreakerState.OPEN))

@@ -57,7 +57,7 @@ class TimelineDataTest {
 
     /// Whatever a scenario calls its things, the element that holds the data does not end early.
     @Test
-    void nothingInTheDataIsMarkup() {
+    void markupInTheDataIsEscaped() {
         trace.place(1).chain(new Moment(1000, fault("</script><!--", P0)));
 
         assertThat(TimelineData.data(result())).doesNotContain("<").contains("\\u003c/script>");
@@ -65,7 +65,7 @@ class TimelineDataTest {
     }
 
     @Test
-    void anEventKnowsTheLastEventThatLedToIt() {
+    void anEventLinksToItsNearestListedCause() {
         trace.place(2)
                 .chain(
                         new Moment(1000, fault("crash", P1)),
@@ -80,7 +80,7 @@ class TimelineDataTest {
 
     /// As `explain` does: a detector hears nothing, because of the crash.
     @Test
-    void aSuspicionLeadsToTheCrash() {
+    void aSuspicionLinksToTheCrashThatCausedIt() {
         trace.place(2)
                 .at(1000, new PartitionDown(P1, DownCause.CRASHED))
                 .at(2000, TraceBuilder.suspected(P0, StatusReason.HEARTBEAT_MISS))
@@ -92,7 +92,7 @@ class TimelineDataTest {
     }
 
     @Test
-    void whatRecursTooOftenIsLeftOutAndCountedButNothingRare() {
+    void frequentEventsBeyondTheLimitAreOmittedAndCountedButRareEventsAreKept() {
         for (int i = 0; i < 100_010; i++) {
             trace.at(
                     i / 10.0,
@@ -128,7 +128,7 @@ class TimelineDataTest {
     }
 
     @Test
-    void aPartitionThatMakesTroubleAloneHasARowAlone() {
+    void theOnlyAffectedShardGetsItsOwnRow() {
         trace.place(150).at(1000, new PartitionDown(P1, DownCause.CRASHED));
 
         var names =
@@ -138,7 +138,7 @@ class TimelineDataTest {
     }
 
     @Test
-    void curvesCountWhatClientsHad() {
+    void curvesShowCompletedAndFailedOperationsAndLatencyPerWindow() {
         for (int i = 0; i < 100; i++) {
             trace.at(1000 + i, new OperationCompleted(P0, TraceBuilder.span(i + 1)));
         }

@@ -33,7 +33,7 @@ class CourseTest {
                             .build());
 
     @Test
-    void whatIsKnownIsTrueOfTheMomentThatAReaderIsToldOf() {
+    void aSubscriberSeesTheGroundTruthAsOfTheCurrentObservation() {
         var out = new ArrayList<Boolean>();
         course.on(PartitionDown.class).then((_, _) -> out.add(course.truth().isOut(P1)));
         course.on(PartitionUp.class).then((_, _) -> out.add(course.truth().isOut(P1)));
@@ -45,7 +45,7 @@ class CourseTest {
     }
 
     @Test
-    void whatIsDoneAfterwardsIsDoneWhenTheInstantIsOver() {
+    void deferredActionsRunAfterAllObservationsWithTheSameTimestamp() {
         var seen = new ArrayList<String>();
         course.on(StatusChanged.class)
                 .then((_, change) -> {
@@ -62,7 +62,7 @@ class CourseTest {
     }
 
     @Test
-    void aReaderHasToAskBeforeTheRunIsRead() {
+    void subscribingAfterTheTraceIsReadFails() {
         course.read();
 
         assertThatIllegalStateException()

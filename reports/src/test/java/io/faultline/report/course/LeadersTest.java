@@ -25,7 +25,7 @@ class LeadersTest {
     }
 
     @Test
-    void theOneLeadsThatAMajorityFollows() {
+    void theLeaderIsTheMemberThatAMajorityFollows() {
         var both = Reigns.of(5).elects(100, 1, 0, 1, 2, 3, 4).elects(200, 2, 2, 3, 4);
         assertThat(of(both).leader()).contains(new Lead(n(2), 2));
         assertThat(of(both).leads()).containsExactly(new Lead(n(0), 1), new Lead(n(2), 2));
@@ -34,7 +34,7 @@ class LeadersTest {
     }
 
     @Test
-    void membersThatWantToLeadOrVoteFollowNoLongerSoThereMayBeNone() {
+    void aLeaderLosesItsMajorityWhenFollowersJoinANewElection() {
         var reigns = Reigns.of(5).elects(100, 1, 0, 1, 2, 3, 4).fails(200, 2, 1).fails(220, 3, 2);
         assertThat(of(reigns).leader()).isPresent();
         assertThat(of(reigns.fails(300, 4, 3)).leader()).isEmpty();

@@ -42,7 +42,7 @@ class UnnecessaryFailureTrackerTest {
     private static final Observation FAILED = failed(P1, StatusReason.HEARTBEAT_MISS);
 
     @Test
-    void whoIsBackWhileItsRecoveryIsAtWorkNeedNotHaveFailed() {
+    void aFailureIsUnnecessaryIfTheShardReturnsDuringItsRecovery() {
         var trace =
                 declared().at(400, phase(RecoveryPhase.REDISTRIBUTING)).at(500, OVER, BACK).build();
 
@@ -50,7 +50,7 @@ class UnnecessaryFailureTrackerTest {
     }
 
     @Test
-    void norNeedWhoWasLeftToAnOperatorOrTriedInVain() {
+    void aFailureIsUnnecessaryIfTheShardReturnsAfterEscalationOrAFailedAttempt() {
         assertThat(
                         unnecessary(
                                 declared()
@@ -63,13 +63,13 @@ class UnnecessaryFailureTrackerTest {
     }
 
     @Test
-    void aRecoveryHelpsWhenItSucceeds() {
+    void aFailureIsNecessaryIfItsRecoverySucceeds() {
         assertThat(unnecessary(declared().at(400, attempt(true)).at(500, OVER, BACK).build()))
                 .isEmpty();
     }
 
     @Test
-    void aRecoveryThatCannotReachThePartitionHelpsOnceOthersLookAfterItsEntities() {
+    void aFailureIsNecessaryIfAFailedAttemptMovedTheEntitiesToOtherShards() {
         var moved = declared().at(400, new EntitiesMoved(P1, P2, 1000));
 
         assertThat(unnecessary(moved.at(500, attempt(false)).at(600, OVER, BACK).build()))
@@ -78,7 +78,7 @@ class UnnecessaryFailureTrackerTest {
 
     /// Operations are refused until the attempt is over.
     @Test
-    void entitiesThatNobodyServesYetAreNoHelp() {
+    void aFailureIsUnnecessaryIfTheShardReturnsBeforeItsMovedEntitiesAreServed() {
         var moved = declared().at(400, new EntitiesMoved(P1, P2, 1000));
 
         assertThat(unnecessary(moved.at(500, OVER, BACK).at(600, attempt(true)).build()))
@@ -86,7 +86,7 @@ class UnnecessaryFailureTrackerTest {
     }
 
     @Test
-    void whoIsBroughtBackIsNotBackByItself() {
+    void aRestartByARecoveryOrAnOperatorDoesNotMakeAFailureUnnecessary() {
         var restarted = new NodeRestarted(new NodeId("n1"), 2);
         var neighbour = new PhaseEntered(P2, RecoveryPhase.COMPLETE, 1);
         var operator = new ActionTaken(0, "operator-heal", "");
@@ -111,7 +111,7 @@ class UnnecessaryFailureTrackerTest {
     }
 
     @Test
-    void whoWasUpWhenItWasDeclaredFailedFailedByMistakeWhateverCameLater() {
+    void aFalsePositiveDoesNotCountAsAnUnnecessaryFailure() {
         var trace =
                 new TraceBuilder()
                         .at(200, suspected(P1, StatusReason.HEARTBEAT_MISS))
@@ -124,7 +124,7 @@ class UnnecessaryFailureTrackerTest {
     }
 
     @Test
-    void everyFailureCountsByItself() {
+    void eachFailureOfAShardIsClassifiedIndependently() {
         var trace =
                 declared()
                         .at(400, new EntitiesMoved(P1, P2, 1000))

@@ -25,7 +25,7 @@ class AbandonedTest {
     }
 
     @Test
-    void aPartitionIsDownAtTheEndAndNothingWouldNotice() {
+    void aShardThatIsDownAtTheEndWithNothingToDetectItIsAFinding() {
         var found = found(DOWN, false);
 
         assertThat(found)
@@ -37,7 +37,7 @@ class AbandonedTest {
     }
 
     @Test
-    void whereSomethingLooksAfterItOrItIsBackNothingIsWrong() {
+    void aMonitoredOrRecoveredShardIsNotAbandoned() {
         assertThat(found(DOWN, true)).isEmpty();
         assertThat(
                         found(

@@ -209,7 +209,7 @@ class AuthorityTest {
 
     @ParameterizedTest
     @MethodSource("metricsOfAuthorities")
-    void aMetricIsThatOfOneControllerAsIfItWereAlone(Metric metric) {
+    void aMetricOfOneControllerIgnoresTheOtherControllers(Metric metric) {
         for (var who : List.of("A", "B")) {
             var by = new Part(metric, Map.of(Tag.BY, who));
 
@@ -224,7 +224,7 @@ class AuthorityTest {
     /// What metrics would find if they read the beliefs of both as those of one.
     @ParameterizedTest
     @MethodSource("metricsOfAuthorities")
-    void aMetricThatMixedThemWouldFindSomethingElse(Metric metric) {
+    void mixingTheViewsOfControllersWouldChangeAMetric(Metric metric) {
         var alone = alone("A");
 
         var mixed = new Course(BOTH);
@@ -235,7 +235,7 @@ class AuthorityTest {
     }
 
     @Test
-    void allThatIsMeasuredAtOnceIsOfTheOneInCharge() {
+    void measuringAllMetricsUsesTheViewOfTheActiveController() {
         var alone = Metric.measure(alone("B"));
 
         Metric.measure(BOTH)
@@ -249,7 +249,7 @@ class AuthorityTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"A", "B"})
-    void invariantsAreThoseOfOneControllerAndSayOfWhich(String who) {
+    void invariantsAreCheckedPerControllerAndViolationsNameTheController(String who) {
         var alone = judged(alone(who));
         var read = judged(Authority.named(who, BOTH));
         var view = ", as seen by " + who;
@@ -263,7 +263,7 @@ class AuthorityTest {
     }
 
     @Test
-    void mixedBeliefsWouldBreakALawThatEachControllerKeeps() {
+    void mixedViewsWouldViolateABuiltInInvariantThatHoldsPerController() {
         var law = Invariants.LEGAL_STATUS_TRANSITIONS;
         var rules = Story.circumstances(BOTH).rules();
 
@@ -279,7 +279,7 @@ class AuthorityTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"A", "B"})
-    void findingsAreThoseOfOneControllerAndSayOfWhich(String who) {
+    void findingsArePerControllerAndNameTheController(String who) {
         var alone = found(alone(who));
         var read = found(Authority.named(who, BOTH));
 
@@ -290,7 +290,7 @@ class AuthorityTest {
 
     @ParameterizedTest
     @EnumSource
-    void whatComesToPassDoesSoForTheOneInCharge(Occurrence occurrence) {
+    void sometimesAndNeverChecksUseTheViewOfTheActiveController(Occurrence occurrence) {
         var alone = alone("B");
 
         assertThat(occurrence.sometimes(BOTH)).isEqualTo(occurrence.sometimes(alone));
@@ -298,7 +298,7 @@ class AuthorityTest {
     }
 
     @Test
-    void goalsAreReachedInTheViewOfTheOneInCharge() {
+    void goalsAreCheckedInTheViewOfTheActiveController() {
         for (var goal : Goal.all()) {
             assertThat(judged(goal, BOTH)).isEqualTo(judged(goal, alone("B")));
         }
@@ -334,7 +334,7 @@ class AuthorityTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"A", "B"})
-    void figuresShowTheBeliefsOfOneController(String who) {
+    void figuresShowTheViewOfOneController(String who) {
         for (var figure : Figure.all()) {
             assertThat(numbers(figure, Authority.named(who, BOTH)))
                     .as(figure.name())
@@ -344,8 +344,8 @@ class AuthorityTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"A", "B"})
-    void aPageAndASummarySayWhoseBeliefsTheyShow(String who, @TempDir Path folder)
-            throws IOException {
+    void theHtmlReportAndTheSummaryNameTheControllerWhoseViewTheyShow(
+            String who, @TempDir Path folder) throws IOException {
         var result = result(Authority.named(who, BOTH));
         assertThat(Figure.all().getFirst().draw(result).svg())
                 .contains(who + " considered the quorum lost")
@@ -363,7 +363,7 @@ class AuthorityTest {
     }
 
     @Test
-    void whoeverTakesTheMandateIsReadFromThenOn() {
+    void theViewSwitchesToTheControllerThatStartsANewTerm() {
         var trace =
                 new TraceBuilder()
                         .place(5)
@@ -382,7 +382,7 @@ class AuthorityTest {
     }
 
     @Test
-    void aTraceInWhichOnlyOneControllerJudgesIsReadAsItIs() {
+    void aTraceWithASingleControllerIsNotFiltered() {
         var alone = alone("A");
 
         assertThat(Authority.inCharge(alone)).isSameAs(alone);
@@ -392,7 +392,7 @@ class AuthorityTest {
     /// A new kind has to be marked as that of a controller, or to stand here, unless it belongs to
     /// one part of the model alone: what is said in those files holds for the whole system.
     @Test
-    void everyKindIsEitherSaidByAControllerOrSoForTheWholeSystem() {
+    void everyObservationKindIsEitherPerControllerOrListedAsSystemWide() {
         assertThat(Observed.class.getPermittedSubclasses())
                 .filteredOn(kind -> kind.isRecord() && !ByAuthority.class.isAssignableFrom(kind))
                 .extracting(Class::getSimpleName)

@@ -32,14 +32,14 @@ class DiagnosisScopeTest {
     }
 
     @Test
-    void inTheWholeRunIfNothingWentWrong() {
+    void aRunWithoutFaultsIsCheckedThroughout() {
         assertThat(List.of("recovery-livelock", "starvation", "slow", "flapping", "quorum-loss"))
                 .allSatisfy(label ->
                         assertThat(never(label, Story.of(3)).finding()).isEqualTo("not found"));
     }
 
     @Test
-    void afterTheLastFault() {
+    void livelockStarvationAndSlownessAreCheckedOnlyAfterTheLastFault() {
         var story = Story.of(3).at(400, FAULT).at(900, new FaultHealed(0, "message-loss"));
         assertThat(List.of("recovery-livelock", "starvation", "slow"))
                 .allSatisfy(label ->
@@ -50,7 +50,7 @@ class DiagnosisScopeTest {
     }
 
     @Test
-    void whereAMajorityWasUp() {
+    void recoveryLivelockIsCheckedOnlyWhileAMajorityIsUp() {
         var story =
                 Story.of(3)
                         .at(400, FAULT)
@@ -64,7 +64,7 @@ class DiagnosisScopeTest {
     }
 
     @Test
-    void flappingWhileAFaultLastsInWhatIsUp() {
+    void flappingIsCheckedOnlyInLiveShardsDuringAFault() {
         var story =
                 Story.of(3)
                         .at(400, FAULT, new PartitionDown(p(1), DownCause.CRASHED))
@@ -76,7 +76,7 @@ class DiagnosisScopeTest {
     }
 
     @Test
-    void whatCouldNotBeLookedForIsNotKnown() {
+    void aDiagnosisThatCouldNotBeCheckedIsInconclusive() {
         var faulty = Story.of(3).at(400, FAULT).at(Story.END, new FaultHealed(0, "message-loss"));
         var lost = Story.of(3).at(400, FAULT, new QuorumGone(1, 2));
         assertThat(

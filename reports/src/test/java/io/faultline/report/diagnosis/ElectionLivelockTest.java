@@ -53,7 +53,7 @@ class ElectionLivelockTest {
     }
 
     @Test
-    void aLeaderThatStaysEndsIt() {
+    void aStableLeaderEndsTheLivelock() {
         assertThat(found(seesaw(8_000))).isEmpty();
         assertThat(found(seesaw(600))).isEmpty();
     }
@@ -77,7 +77,7 @@ class ElectionLivelockTest {
     }
 
     @Test
-    void membersThatAskInVainIfTheyWouldBeElectedAreOneToo() {
+    void repeatedFailedPreVotesAreALivelockOnlyWithoutALeader() {
         var trials = Reigns.of(3);
         for (int i = 1; i < 50; i++) {
             trials.says(200 * i, i % 3, new VoteAsked(Reigns.n(i % 3), 1, true));
@@ -92,7 +92,7 @@ class ElectionLivelockTest {
 
     /// It asks for votes again and again, and the others follow their leader.
     @Test
-    void aMemberThatIsCutOffFailsWithoutHarm() {
+    void failedElectionsOfOneIsolatedMemberAreNotALivelock() {
         var reigns = Reigns.of(3).elects(100, 1, 0, 1, 2);
         for (int term = 2; term < 50; term++) {
             reigns.fails(200 * term, term, 1);
@@ -102,7 +102,7 @@ class ElectionLivelockTest {
 
     /// The leader that the majority has left does not know it.
     @Test
-    void aLeaderThatIsCutOffDoesNotEndIt() {
+    void anIsolatedLeaderDoesNotEndTheLivelock() {
         var reigns = Reigns.of(3).elects(100, 1, 0, 1, 2);
         for (int term = 2; term < 50; term++) {
             reigns.fails(200 * term, term, 1 + term % 2);
@@ -129,7 +129,7 @@ class ElectionLivelockTest {
     }
 
     @Test
-    void whereNoMemberStandsForElectionNothingIsKnown() {
+    void aRunWithoutElectionsIsNotCheckedForLivelock() {
         assertThat(isSearchedNowhere(Story.of(3).trace())).isTrue();
         assertThat(isSearchedNowhere(seesaw(Story.END).trace())).isFalse();
     }

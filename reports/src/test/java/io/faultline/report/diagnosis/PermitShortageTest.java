@@ -35,7 +35,7 @@ class PermitShortageTest {
     }
 
     @Test
-    void aRecoveryWaitsLongerThanItTakes() {
+    void aPermitWaitLongerThanTheRecoveryIsAFinding() {
         var found = found(waits(500));
 
         assertThat(found).hasSize(1);
@@ -54,7 +54,7 @@ class PermitShortageTest {
 
     /// The stories' `slo` is 50 ms.
     @Test
-    void aShortWaitHarmsNobody() {
+    void aShortWaitIsNotAFinding() {
         var story =
                 Story.of(5)
                         .at(1_000, new LockReserved(p(1)))
@@ -64,7 +64,7 @@ class PermitShortageTest {
     }
 
     @Test
-    void whoeverNeverGetsAPermitCountsUnlessNoneIsNeededAnyMore() {
+    void aWaitForAPermitThatIsNeverGrantedCountsUntilItIsCancelledOrTheRunEnds() {
         var line = Story.of(5).at(1_000, new LockReserved(p(1)), new LockReserved(p(2)));
 
         assertThat(found(line).getFirst().to()).isEqualTo(time(Story.END));
@@ -74,7 +74,7 @@ class PermitShortageTest {
     }
 
     @Test
-    void whoeverIsHeldBackByABrakeIsMeantToWait() {
+    void aWaitCausedByRecoveryThrottlingIsNotAFinding() {
         var story =
                 Story.of(5)
                         .at(1_000, new LockReserved(p(1)), new RecoveryHeldBack(p(1), Brake.RATE))

@@ -100,7 +100,7 @@ class RetryStormTest {
     }
 
     @Test
-    void clientsThatNeverGiveUpKeepItBusyToo() {
+    void clientsThatRetryForeverCauseARetryStorm() {
         assertThat(found(of(28, 2, true)))
                 .singleElement()
                 .matches(Finding::isCertain)
@@ -135,7 +135,7 @@ class RetryStormTest {
     }
 
     @Test
-    void circuitBreakersThatDoNotCloseOutliveTheirCauseToo() {
+    void circuitBreakersThatStayOpenAfterTheFaultAreAFinding() {
         assertThat(found(brokenUntil(SECONDS)))
                 .singleElement()
                 .satisfies(finding -> {
@@ -156,7 +156,7 @@ class RetryStormTest {
 
     /// What is asked for and what is answered are the same.
     @Test
-    void onTheEdgeItIsOnlySuspicious() {
+    void aBorderlineRetryStormIsOnlySuspected() {
         assertThat(found(of(15, 2))).singleElement().matches(finding -> !finding.isCertain());
     }
 

@@ -44,7 +44,7 @@ class SelfInflictedOutageTest {
     }
 
     @Test
-    void aMemberThatIsWellAndLeavesForLongerThanItWasOut() {
+    void aHealthyMemberThatStopsItselfForLongerThanItsOutageIsAFinding() {
         var found = found(returns(declaredFailed(Reaction.REFUSE_ALL), 6_010));
         assertThat(found).hasSize(1);
         assertThat(found.getFirst().to()).isEqualTo(time(6_010));
@@ -57,14 +57,14 @@ class SelfInflictedOutageTest {
     }
 
     @Test
-    void aMemberThatIsBackSoonerOrGoesOnHasDoneNoHarm() {
+    void aMemberThatReturnsQuicklyOrKeepsServingIsNotAFinding() {
         assertThat(found(returns(declaredFailed(Reaction.REFUSE_ALL), 2_900))).isEmpty();
         assertThat(found(declaredFailed(Reaction.REFUTE))).isEmpty();
         assertThat(found(declaredFailed(Reaction.STEP_DOWN))).isEmpty();
     }
 
     @Test
-    void whatWasLongAgoIsNoMeasure() {
+    void anEarlierUnrelatedOutageDoesNotExcuseASelfStop() {
         var story =
                 Story.of(3)
                         .at(1_000, new PartitionDown(p(1), DownCause.PAUSED))
@@ -76,7 +76,7 @@ class SelfInflictedOutageTest {
 
     /// Its node is up again after half a second, but it waits until it has been well for some time.
     @Test
-    void aMemberThatStartsAgainIsNotBackBeforeItSaysSo() {
+    void aRestartedMemberIsUnavailableUntilItReportsItsReturn() {
         assertThat(found(returns(restarted(), 2_900))).isEmpty();
         assertThat(found(returns(restarted(), 4_000))).hasSize(1);
     }
@@ -88,7 +88,7 @@ class SelfInflictedOutageTest {
     }
 
     @Test
-    void aMemberThatIsCutOffOrHasNoMajorityDoesRightToStop() {
+    void aSelfStopIsNotAFindingIfTheMemberIsIsolatedOrHasNoMajority() {
         var cutOff =
                 Story.of(3)
                         .at(1_000, new PartitionDown(p(1), DownCause.CUT_OFF))

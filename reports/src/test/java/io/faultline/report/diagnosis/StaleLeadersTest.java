@@ -36,7 +36,7 @@ class StaleLeadersTest {
     }
 
     @Test
-    void aLeaderThatGoesOnAfterAnotherWasElectedIsStale() {
+    void aLeaderThatKeepsLeadingAfterAnotherWasElectedIsStale() {
         var found = found(cut().stepsDown(5_000, 1, 0), new StaleLeader());
         assertThat(found).hasSize(1);
         assertThat(found.getFirst().sentence())
@@ -48,7 +48,7 @@ class StaleLeadersTest {
     }
 
     @Test
-    void soIsOneWhoseLeaseIsOver() {
+    void aLeaderWithAnExpiredLeaseIsStale() {
         var lease = Reigns.of(3).elects(100, 1, 0, 1, 2).lease(100, 1, 0);
         assertThat(labels(lease.leaseIsOver(1_100, 1, 0))).containsExactly("stale-leader{leader}");
         var inTime = Reigns.of(3).elects(100, 1, 0, 1, 2).lease(100, 1, 0);
@@ -76,7 +76,7 @@ class StaleLeadersTest {
     }
 
     @Test
-    void twoThatHaveFollowersAndActAreASplitBrain() {
+    void twoActiveLeadersWithFollowersAreASplitBrain() {
         var found = found(cut().acts(3_000, 2).acts(4_000, 0), new SplitBrain());
         assertThat(found).hasSize(1);
         assertThat(found.getFirst().from()).isEqualTo(time(4_000));
@@ -87,7 +87,7 @@ class StaleLeadersTest {
     }
 
     @Test
-    void anOldLeaderThatActsWithoutFollowersOrBeforeTheOtherWasElectedIsNone() {
+    void anOldLeaderActingWithoutFollowersOrBeforeTheNextElectionIsNotASplitBrain() {
         var alone = Reigns.of(3).elects(100, 1, 0, 1, 2).elects(2_000, 2, 2, 1);
         assertThat(found(alone.acts(3_000, 2).acts(4_000, 0), new SplitBrain())).isEmpty();
         var before = Reigns.of(5).elects(100, 1, 0, 1, 2, 3, 4).acts(1_000, 0);

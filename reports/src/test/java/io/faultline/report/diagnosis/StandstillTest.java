@@ -33,7 +33,7 @@ class StandstillTest {
     }
 
     @Test
-    void healthyPartitionsArePausedForTheRecoveryOfAnother() {
+    void pausingHealthyShardsToRecoverAnotherIsAFinding() {
         var found = found(paused(3_000));
 
         assertThat(found).hasSize(1);
@@ -47,7 +47,7 @@ class StandstillTest {
 
     /// The stories' `slo` is 50 ms.
     @Test
-    void aShortPauseHarmsNobody() {
+    void aShortPauseIsNotAFinding() {
         assertThat(found(paused(40))).isEmpty();
     }
 

@@ -23,7 +23,7 @@ import java.util.Optional;
 class ThroughputTest {
 
     @Test
-    void aSecondIsLowBelowNineTenthsOfTheMeanIfThatIsNotChance() {
+    void theLowThroughputLimitIsNinetyPercentOfTheMeanOrLowerIfTheBaselineIsNoisy() {
         assertThat(limit(1, 20, 20, 20)).isCloseTo(18, within(1e-9));
         assertThat(limit(1, 100, 90, 110, 100)).isCloseTo(100 - 3 * Math.sqrt(50), within(1e-9));
     }
@@ -31,7 +31,7 @@ class ThroughputTest {
     /// Half of 100 requests is 50, give or take 5: so many heads has a coin that is thrown as
     /// often.
     @Test
-    void ofHalfTheRequestsHalfIsDoneButForChance() {
+    void halfTheOfferedLoadLowersTheLimitToHalfTheMeanMinusThreeSigma() {
         assertThat(limit(0.5, 100, 100, 100)).isCloseTo(50 - 3 * 5, within(1e-9));
     }
 
@@ -41,14 +41,14 @@ class ThroughputTest {
 
     /// The very first second does not count.
     @Test
-    void threeSecondsBeforeTheFirstFaultAreEnough() {
+    void theBaselineNeedsThreeSecondsBeforeTheFirstFault() {
         assertThat(found(4)).map(Throughput::usual).contains(new Usual(1, 1, List.of(1, 1, 1), 1));
         assertThat(found(3)).isEmpty();
     }
 
     /// In three of four seconds nothing is done, so no second is low, but ten of them are.
     @Test
-    void whereLittleIsDoneWindowsAreLonger() {
+    void lowThroughputIsMeasuredInLongerWindows() {
         var story = new TraceBuilder().place(1);
         for (int second = 0; second < 100; second += 4) {
             story.at(1000 * second + 500, new OperationCompleted(P0, span(1)));
@@ -60,7 +60,7 @@ class ThroughputTest {
 
     /// It could not be counted second by second.
     @Test
-    void nothingIsLowInManyYearsWithoutClients() {
+    void aVeryLongRunWithoutClientsHasNoThroughputBaseline() {
         var years = new SimTime(Duration.ofDays(20_000).toNanos());
         var idle = new TraceBuilder().place(1).build();
         assertThat(Throughput.of(idle, OfferedLoad.STEADY, years)).isEmpty();

@@ -38,13 +38,13 @@ class BucketsServedTest {
     }
 
     @Test
-    void aBucketWhoseOwnerIsGoneIsNot() {
+    void aBucketWhoseOwnerCrashedIsNotServed() {
         violated(GOAL, bucket().at(1_000, N0_CRASHES), "not reached");
     }
 
     /// It serves those that it can reach, but by a decision that is out of date.
     @Test
-    void whoWasReplacedDoesNotCount() {
+    void aReplacedOwnerDoesNotCountAsServingTheBucket() {
         var story =
                 bucket().at(1_000, new PartitionDown(P0, DownCause.CUT_OFF))
                         .at(2_000, taken(1, 2))
@@ -54,7 +54,7 @@ class BucketsServedTest {
     }
 
     @Test
-    void whoStartsAgainServesAgainWhenItIsTold() {
+    void aCrashedOwnerServesAgainOnceItIsReassignedTheBucket() {
         held(GOAL, bucket().at(1_000, N0_CRASHES).at(2_500, taken(0, 1)), "reached at 2.500s");
     }
 }

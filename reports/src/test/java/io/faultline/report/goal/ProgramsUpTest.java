@@ -41,7 +41,7 @@ class ProgramsUpTest {
     }
 
     @Test
-    void itIsReachedWhenAllRunAndSomebodyListensOnEachPort() {
+    void theGoalIsReachedWhenAllProgramsRunAndEveryPortHasItsListeners() {
         held(
                 GOAL,
                 crash().by("zk2", 2_000, new PortOpened(2888))
@@ -51,7 +51,7 @@ class ProgramsUpTest {
     }
 
     @Test
-    void whatDoesNotComeBackIsNamed() {
+    void aViolationNamesTheProgramsAndPortsThatDidNotRecover() {
         violated(
                 crash().by("zk2", 2_000, new PortOpened(2888)),
                 "zk1 is not running, port 2181 has 1 listener instead of 2");
@@ -63,7 +63,7 @@ class ProgramsUpTest {
     }
 
     @Test
-    void whatHasDoneItsWorkNeedNotRun() {
+    void aProgramThatExitedSuccessfullyNeedNotBeRunning() {
         held(
                 GOAL,
                 crash().by("zk1", 2_000, new ProgramStarted(2), new PortOpened(2181))

@@ -11,7 +11,7 @@ class TimestampFormatTest {
     private static final long SECOND = 1_000_000_000;
 
     @Test
-    void longRunsGoByTheClockAndDurationsDoNot() {
+    void longRunsFormatTimestampsAsClockTimeButDurationsAsSeconds() {
         var times = TimestampFormat.until(new SimTime(3600 * SECOND));
         assertThat(times.of(new SimTime(3610 * SECOND + 12_345_678))).isEqualTo("1:00:10.012");
         assertThat(times.in("From 3610.000s to 3700.5s, for 90.500s"))
@@ -19,7 +19,7 @@ class TimestampFormatTest {
     }
 
     @Test
-    void shortRunsGoBySeconds() {
+    void shortRunsFormatTimestampsAsSeconds() {
         var times = TimestampFormat.until(new SimTime(90 * SECOND));
         assertThat(times.of(new SimTime(10 * SECOND))).isEqualTo("10.000s");
         assertThat(times.in("at 10.123456s")).isEqualTo("at 10.123s");

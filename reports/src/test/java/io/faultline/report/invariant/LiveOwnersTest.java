@@ -42,7 +42,7 @@ class LiveOwnersTest {
 
     @ParameterizedTest
     @EnumSource(names = {"CRASHED", "STOPPED"})
-    void whoseNodeIsDownGetsItsShareBeforeThatIsStarted(DownCause cause) {
+    void aCrashedOrStoppedShardMayReceiveEntitiesBeforeItsNodeRestarts(DownCause cause) {
         assertThat(
                         violations(
                                 new PartitionDown(P2, cause),
@@ -57,13 +57,13 @@ class LiveOwnersTest {
     @EnumSource(
             names = {"CRASHED", "STOPPED"},
             mode = Mode.EXCLUDE)
-    void whoIsOutOfReachGetsNothing(DownCause cause) {
+    void movingEntitiesToAnUnreachableShardIsAViolation(DownCause cause) {
         assertThat(violations(new PartitionDown(P2, cause), REBALANCING, BACK))
                 .containsExactly("500 entities of P1 moved to P2, which is down");
     }
 
     @Test
-    void whoIsBackInReachMayGetItsShare() {
+    void aShardThatIsReachableAgainMayReceiveEntities() {
         assertThat(
                         violations(
                                 new PartitionDown(P2, DownCause.CUT_OFF),
@@ -75,7 +75,7 @@ class LiveOwnersTest {
 
     /// It is cut off as well, so to start it has changed nothing.
     @Test
-    void whoHasGotItsShareHasToBeUpWhenItIsRecovered() {
+    void aShardThatReceivedEntitiesMustBeUpWhenItIsMarkedRecovered() {
         assertThat(
                         violations(
                                 new PartitionDown(P2, DownCause.CRASHED),

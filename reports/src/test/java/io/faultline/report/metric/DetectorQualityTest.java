@@ -37,7 +37,7 @@ class DetectorQualityTest {
     }
 
     @Test
-    void aCrashIsDetectedBySuspicionThatStands() {
+    void detectionTimeEndsAtTheSuspicionThatIsNotWithdrawn() {
         var trace =
                 new TraceBuilder()
                         .place(1)
@@ -54,7 +54,7 @@ class DetectorQualityTest {
 
     /// It was up again after 2 s, so detection takes longer than that; how much is not known.
     @Test
-    void anOutageThatNobodyNoticedIsNotLeftOut() {
+    void anUndetectedOutageCountsAsACensoredSample() {
         var trace =
                 new TraceBuilder()
                         .place(1)
@@ -69,7 +69,7 @@ class DetectorQualityTest {
     }
 
     @Test
-    void aMistakeThatStandsAtTheEndCountsAsFarAsItGoes() {
+    void aFalseSuspicionStillOpenAtTheEndCountsUntilTheEndOfTheRun() {
         var trace =
                 new TraceBuilder()
                         .place(1)
@@ -84,7 +84,7 @@ class DetectorQualityTest {
 
     /// Three in the time that was looked at is the most that is likely, or 2.9957 exactly.
     @Test
-    void whereNoMistakeWasSeenThereIsABound() {
+    void theMistakeRateHasAnUpperBoundEvenIfNoMistakeWasObserved() {
         var quality = quality(new TraceBuilder().place(1), 100);
         assertThat(quality.begun()).isZero();
         assertThat(quality.rate().aDay()).isZero();
@@ -108,7 +108,7 @@ class DetectorQualityTest {
     }
 
     @Test
-    void spellsThatWereCutShortPutOffThePercentilesBehindThem() {
+    void censoredDurationsRaiseLaterPercentilesOrLeaveThemUnknown() {
         var spells = new CensoredDurations();
         spells.whole(1);
         spells.cut(2);
@@ -120,7 +120,7 @@ class DetectorQualityTest {
     }
 
     @Test
-    void ofSeveralPartitionsTheAccuracyIsThatOfTheMetric() {
+    void theMergedAccuracyOfAllShardsEqualsTheQueryAccuracyMetric() {
         var result = ThreeRegions.result();
         long end = result.trace().get(result.trace().size() - 1).time().nanos();
         var all = DetectorQuality.merge(DetectorQuality.of(result.reading(), end).values());

@@ -15,7 +15,7 @@ class PercentileTableTest {
     private final PercentileTable tables = new PercentileTable();
 
     @Test
-    void isWhatTheLibraryPrints() {
+    void theTableMatchesTheOutputOfHdrHistogram() {
         var random = new Random(7);
         same(0);
         same(1);

@@ -47,7 +47,7 @@ class PermanentSuspicionLatencyTest {
     }
 
     @Test
-    void anOutageAtWhoseEndNobodyIsSuspectedHasNone() {
+    void anOutageThatEndsWithoutAnActiveSuspicionYieldsNoSample() {
         var trace =
                 new TraceBuilder()
                         .at(100, CRASH)
@@ -61,7 +61,7 @@ class PermanentSuspicionLatencyTest {
     }
 
     @Test
-    void whoWasSuspectedBeforeItsCrashIsDetectedAtOnce() {
+    void aShardSuspectedBeforeItsCrashHasZeroLatency() {
         var trace =
                 new TraceBuilder()
                         .at(100, suspected(P1, StatusReason.HEARTBEAT_MISS))
@@ -76,7 +76,7 @@ class PermanentSuspicionLatencyTest {
     /// An old heartbeat only deceives the coordinator. A partition that the coordinator has
     /// restored itself has to be detected anew.
     @Test
-    void anOutageGoesOnWhenTheDeadAreHeardAndBeginsAnewWhenTheyAreRestored() {
+    void aLateHeartbeatDoesNotRestartTheMeasurementButAnOperatorRestoreDoes() {
         var trace =
                 new TraceBuilder()
                         .at(100, CRASH)
@@ -93,7 +93,7 @@ class PermanentSuspicionLatencyTest {
     }
 
     @Test
-    void aFaultThatTheScriptPlaysCountsAsATrueOne() {
+    void aScriptedFailureReportCountsAsARealFault() {
         var trace =
                 new TraceBuilder()
                         .at(

@@ -9,7 +9,7 @@ import java.util.List;
 class NameRangesTest {
 
     @Test
-    void threeOrMoreInARowAreARange() {
+    void threeOrMoreConsecutiveNamesCollapseToARange() {
         var names = List.of("n0", "n1", "n2", "n4", "n5", "db", "db2", "3", "4", "5");
         assertThat(NameRanges.of(names, 9)).isEqualTo("n0–n2 n4 n5 db db2 3–5");
         assertThat(NameRanges.of(names, 2)).isEqualTo("n0–n2 n4 …");

@@ -28,13 +28,13 @@ class ShellWordsTest {
             WORDS.stream().map(ShellWords::quoted).collect(Collectors.joining(" "));
 
     @Test
-    void aCommandHasTheWordsThatItIsMadeOf() {
+    void splittingAQuotedCommandReturnsTheOriginalWords() {
         assertThat(ShellWords.of(command)).isEqualTo(WORDS);
         assertThat(ShellWords.of("  run  x ")).containsExactly("run", "x");
     }
 
     @Test
-    void aShellReadsTheSame() throws IOException {
+    void aRealShellSplitsAQuotedCommandIntoTheSameWords() throws IOException {
         var shell = new ProcessBuilder("sh", "-c", "printf '%s\\0' " + command).start();
         try (var out = shell.getInputStream()) {
             assertThat(new String(out.readAllBytes(), StandardCharsets.UTF_8))
@@ -43,7 +43,7 @@ class ShellWordsTest {
     }
 
     @Test
-    void whatNeedsNoQuotesHasNone() {
+    void aWordWithoutShellMetacharactersIsNotQuoted() {
         assertThat(ShellWords.quoted("protocol.detector.suspect=3s"))
                 .isEqualTo("protocol.detector.suspect=3s");
     }

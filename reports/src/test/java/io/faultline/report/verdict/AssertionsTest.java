@@ -36,14 +36,15 @@ class AssertionsTest {
         "Sometimes, true, HELD", "Sometimes, false, INCONCLUSIVE",
         "Reachable, true, HELD", "Unreachable, false, VIOLATED"
     })
-    void whatIsReachedIsJudgedByWhatItAsksFor(String type, boolean condition, Answer answer) {
+    void aReachedAssertionIsCheckedAccordingToItsType(
+            String type, boolean condition, Answer answer) {
         assertThat(judge(List.of(), LINE.formatted(type, condition)))
                 .singleElement()
                 .returns(answer, Judgement::answer);
     }
 
     @Test
-    void oneConditionDecides() {
+    void oneFalseEvaluationViolatesAlwaysAndOneTrueEvaluationSatisfiesSometimes() {
         var held = LINE.formatted("Always", true);
         var failed = LINE.formatted("Always", false);
         assertThat(judge(List.of(), held, failed, held))
@@ -67,7 +68,7 @@ class AssertionsTest {
     }
 
     @Test
-    void whatIsNeverReachedWasNotTested() {
+    void anUnreachedAssertionIsInconclusiveIfItsTypeMustBeReached() {
         for (var demand : AssertionType.values()) {
             assertThat(judge(List.of(new Assertion(demand, "m"))))
                     .singleElement()
@@ -86,7 +87,7 @@ class AssertionsTest {
     }
 
     @Test
-    void otherLinesMeanNothing() {
+    void linesThatAreNotAssertionsAreIgnored() {
         assertThat(
                         judge(
                                 List.of(),

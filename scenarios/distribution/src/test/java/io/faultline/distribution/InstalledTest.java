@@ -43,7 +43,7 @@ class InstalledTest {
     }
 
     @Test
-    void itRunsInAnyFolderAndWritesNothingIntoItsOwn() throws Exception {
+    void theLauncherRunsInAnyDirectoryAndLeavesTheInstallationUnchanged() throws Exception {
         var before = files();
         var working = Files.createDirectory(folder.resolve("elsewhere"));
         var example = home.resolve("example.yaml").toString();
@@ -57,7 +57,7 @@ class InstalledTest {
     @Test
     @Tag("slow")
     @Tag("commands")
-    void itStoresOnceWhatMakesLaterRunsFasterAndMayBeMovedThen() throws Exception {
+    void theAotCacheIsBuiltOnceAndTheInstallationCanBeMovedAfterwards() throws Exception {
         var stored = aotCache();
         var earlier = Files.createFile(stored.resolveSibling("faultline-1.aot"));
         environment.put("FAULTLINE_JAVA_HOME", System.getProperty("java.home"));
@@ -81,8 +81,7 @@ class InstalledTest {
     @Tag("slow")
     @Tag("commands")
     @ValueSource(booleans = {false, true})
-    void neitherItsCachesNorTheLocaleAndUmaskChangeARunOfPrograms(boolean withClient)
-            throws Exception {
+    void cachesLocaleAndUmaskDoNotChangeARunOfPrograms(boolean withClient) throws Exception {
         var project = Files.createDirectory(folder.resolve("project"));
         Files.writeString(
                 project.resolve("app.yaml"),
@@ -126,7 +125,7 @@ class InstalledTest {
     @Test
     @Tag("slow")
     @Tag("commands")
-    void anotherUserRunsItInAFolderThatMayNotBeWritten() throws Exception {
+    void anUnprivilegedRunInAReadOnlyDirectoryWritesResultsToTheTempDirectory() throws Exception {
         var before = files();
         var locked = Files.createDirectory(folder.resolve("locked"));
         var temporary = Files.createDirectory(folder.resolve("temporary"));
@@ -154,7 +153,7 @@ class InstalledTest {
     @Test
     @Tag("slow")
     @Tag("commands")
-    void itSaysHowToWriteResultsElsewhereIfItCannotWriteThemHere() throws Exception {
+    void anUnwritableOutputDirectoryIsAnErrorThatSuggestsTheOutOption() throws Exception {
         Files.writeString(folder.resolve("out"), "in the way");
         var run = start(folder, home.resolve("faultline").toString(), "run", "three-regions");
         assertThat(said(run))
@@ -164,7 +163,7 @@ class InstalledTest {
     }
 
     @Test
-    void onlyWhatIsKnownToBeShortDoesWithoutTheSecondCompiler() throws Exception {
+    void c2IsDisabledForModelsOnlyIfTheCommandIsKnownToBeShort() throws Exception {
         var firstOnly = "-XX:TieredStopAtLevel=1";
         var example = home.resolve("example.yaml").toString();
 
@@ -176,7 +175,7 @@ class InstalledTest {
     }
 
     @Test
-    void aSearchOfProgramsDoesWithoutTheSecondCompiler() throws Exception {
+    void aSearchOfProgramsDisablesC2() throws Exception {
         var scenario = Files.writeString(folder.resolve("service.yaml"), "programs:\n");
 
         assertThat(javaArguments("search", scenario.toString()))
@@ -184,7 +183,7 @@ class InstalledTest {
     }
 
     @Test
-    void onlyCampaignsHaveTheSecondCompilerDoLess() throws Exception {
+    void onlyCampaignsLimitC2Inlining() throws Exception {
         var smallerPieces = "-XX:FreqInlineSize=100";
         var example = home.resolve("example.yaml").toString();
 
@@ -195,7 +194,7 @@ class InstalledTest {
 
     /// An event cannot wait inside a native call.
     @Test
-    void classesOfTheUserAreNotCalledByNativeReflection() throws Exception {
+    void nativeReflectionIsNotForcedWithAUserClassPath() throws Exception {
         var onlyNative = "-Djdk.reflect.useNativeAccessorOnly=true";
 
         assertThat(javaArguments("run", "my.yaml")).contains(onlyNative);

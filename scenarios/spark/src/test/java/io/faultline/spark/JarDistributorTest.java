@@ -53,7 +53,7 @@ class JarDistributorTest {
 
     /// Which lie beside it, as a build puts them; some name each other, and some are not there.
     @Test
-    void aJarTakesItsLibrariesAlong() throws IOException {
+    void aJarIsSentWithTheLibrariesOnItsManifestClassPath() throws IOException {
         jar(folder.resolve("target/lib/a.jar"), "a", "b.jar gone.jar");
         jar(folder.resolve("target/lib/b.jar"), "b", "a.jar");
         var names = shipping.send(jar(folder.resolve("target/own.jar"), "own", "lib/a.jar"));

@@ -51,7 +51,7 @@ class SparkTest {
     }
 
     @Test
-    void aSearchThatLosesAWorkerFindsTheSame() throws Exception {
+    void aSearchThatLosesAWorkerMatchesALocalSearch() throws Exception {
         var search = List.of("search", "chaos/random-crash", "--seeds", "1..300");
         var there = start(search, "there", "--engine", "spark", "--master", TWO_WORKERS);
         waitForRuns(there, 40);
@@ -64,7 +64,7 @@ class SparkTest {
 
     /// The folder does not say where its runs were made.
     @Test
-    void aSearchWhoseProgramIsKilledGoesOnHere() throws Exception {
+    void aKilledSparkSearchResumesLocallyWithTheSameResults() throws Exception {
         var search = List.of("search", "chaos/random-crash", "--seeds", "1..200");
         var killed = start(search, "there", "--engine", "spark", "--master", TWO_WORKERS);
         waitForRuns(killed, 20);
@@ -79,7 +79,7 @@ class SparkTest {
     }
 
     @Test
-    void aGuidedSearchOfProgramsFindsTheSame() throws Exception {
+    void aGuidedSearchOfProgramsMatchesALocalSearch() throws Exception {
         var scenario = OWN_CODE.resolveSibling("applications/my-service/my-service.yaml");
         var search =
                 List.of(
@@ -97,7 +97,7 @@ class SparkTest {
     }
 
     @Test
-    void aSweepFindsTheSame() throws Exception {
+    void aSweepMatchesALocalSweep() throws Exception {
         var sweep = List.of("sweep", "three-regions", "--vary", "suspect=2s,4s", "--repeat", "8");
         assertThat(start(sweep, "there", "--engine", "spark", "--master", TWO_WORKERS).waitFor())
                 .isZero();
@@ -106,7 +106,7 @@ class SparkTest {
     }
 
     @Test
-    void tuningComesToTheSame() throws Exception {
+    void tuningMatchesLocalTuning() throws Exception {
         var tune =
                 List.of(
                         "tune",
@@ -124,7 +124,7 @@ class SparkTest {
 
     /// The other machines have neither the jar nor its folder.
     @Test
-    void classesOfTheUsersTravelAlong() throws Exception {
+    void userClassesAreSentToTheWorkers() throws Exception {
         var jar = OWN_CODE.resolve("target/own-code.jar").toString();
         var search =
                 List.of(

@@ -24,7 +24,8 @@ class CpuCalibrationTest {
         "9, 50, 0,",
         "4, 9000, 0,"
     })
-    void theNoteNeedsManyCostlyRequests(int count, long millis, long charged, String total) {
+    void unchargedCpuTimeIsReportedOnlyForManyExpensiveRequests(
+            int count, long millis, long charged, String total) {
         var requests =
                 new CpuUsage.Requests(
                         "GET /",

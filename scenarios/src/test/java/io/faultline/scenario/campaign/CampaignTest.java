@@ -83,7 +83,7 @@ class CampaignTest {
     }
 
     @Test
-    void aPlannerGivesUpHopelessCellsAndAsksForMoreOfTheOthers() throws IOException {
+    void aPlannerDropsHopelessCellsAndSchedulesMoreRunsForTheRest() throws IOException {
         var planner = new Halving();
         assertThat(run(planner, "one", new LocalEngine(1))).isEqualTo(Ending.ALL);
         try (var log = log("one")) {
@@ -101,7 +101,7 @@ class CampaignTest {
     @Tag("slow")
     @Tag("commands")
     @Test
-    void aPlannerThatWasInterruptedInAnyRoundGoesOnToTheSame() throws IOException {
+    void aPlannerInterruptedInAnyRoundResumesToTheSameResult() throws IOException {
         var whole = new Halving();
         run(whole, "whole", new LocalEngine(2));
         for (int runs : new int[] {0, 1, 15, 16, 17, 31}) {
@@ -142,7 +142,7 @@ class CampaignTest {
     }
 
     @Test
-    void aCampaignThatIsInterruptedWhileATaskIsBeingFetchedGivesItOut() throws IOException {
+    void aCampaignInterruptedBetweenHasNextAndNextStillReturnsThatTask() throws IOException {
         try (var log = log("ending")) {
             var begun = new ArrayList<Campaign>();
             var interrupted = new AtomicInteger();
@@ -169,7 +169,7 @@ class CampaignTest {
     }
 
     @Test
-    void whatWasNotFinishedSaysSoOnItsFirstLine() throws IOException {
+    void anInterruptedSearchIsMarkedAsInterruptedInItsHeadline() throws IOException {
         assertThat(headline("1..40", 0)).isEqualTo("INTERRUPTED  lossy, inconclusive so far");
         assertThat(headline("2..40", 1)).isEqualTo("INTERRUPTED  lossy, clean so far");
         assertThat(headline("1..40", 30)).isEqualTo("FAILURES  lossy, interrupted");

@@ -57,7 +57,7 @@ class DirectoryLockTest {
                 "estimate worked/sc-01-counting --runs 1 --repeat 1",
                 "shrink failures/load-transfer --budget 1s",
             })
-    void noCommandWritesWhereAnotherOneDoes(String command) throws IOException {
+    void noCommandWritesToALockedOutputDirectory(String command) throws IOException {
         var line = (command + " --out " + folder).split(" ");
         try (var _ = DirectoryLock.of(folder)) {
             assertThat(Program.run(line)).isEqualTo(IN_USE);

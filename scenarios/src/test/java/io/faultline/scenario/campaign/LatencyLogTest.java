@@ -46,13 +46,13 @@ class LatencyLogTest {
     }
 
     @Test
-    void aSearchHasEachLatencyOverAllSeeds() throws IOException {
+    void aSearchLogsEachLatencyAggregatedOverAllSeeds() throws IOException {
         run("search", "luciferase/single-crash", "--seeds", "1..3", "--out", folder.toString());
         assertThat(latency("recovery.latency").mean()).isCloseTo(225 * MILLI, within(MILLI));
     }
 
     @Test
-    void aSweepHasThemByCell() throws IOException {
+    void aSweepLogsLatenciesPerCell() throws IOException {
         run(
                 "sweep",
                 "luciferase/single-crash",

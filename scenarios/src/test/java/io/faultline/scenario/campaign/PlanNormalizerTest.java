@@ -41,7 +41,8 @@ class PlanNormalizerTest {
 
     @ParameterizedTest
     @EnumSource
-    void aSettingThatIsNewHasItsDefault(CampaignDirectory.Kind kind) throws IOException {
+    void aSettingMissingFromAStoredPlanIsComparedAsItsDefault(CampaignDirectory.Kind kind)
+            throws IOException {
         var folder = new CampaignDirectory(path, kind);
         folder.begin(plan(kind, without(SETTING))).close();
         folder.resume(plan(kind, TODAY)).close();
@@ -52,7 +53,7 @@ class PlanNormalizerTest {
 
     @ParameterizedTest
     @EnumSource
-    void otherWordsForPeopleAreTheSamePlan(CampaignDirectory.Kind kind) throws IOException {
+    void aChangedDescriptionDoesNotPreventResuming(CampaignDirectory.Kind kind) throws IOException {
         var folder = new CampaignDirectory(path, kind);
         var name = "name: small\n";
         assertThat(TODAY).contains(name);
@@ -62,7 +63,7 @@ class PlanNormalizerTest {
     }
 
     @Test
-    void whatCannotBeReadIsAnotherPlan() throws IOException {
+    void anUnparsableStoredPlanCountsAsADifferentPlan() throws IOException {
         var folder = new CampaignDirectory(path, CampaignDirectory.Kind.SEARCH);
         folder.begin("phases: [").close();
         assertThatThrownBy(() -> folder.resume(TODAY))

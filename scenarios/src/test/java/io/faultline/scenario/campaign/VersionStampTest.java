@@ -38,19 +38,20 @@ class VersionStampTest {
         "1+aaa, development, true",
         "development, 1+aaa, false"
     })
-    void anotherCommitIsAnotherModel(String there, String here, boolean isOther) {
+    void aDifferentCommitCountsAsADifferentModelVersion(
+            String there, String here, boolean isOther) {
         assertThat(new VersionStamp(List.of(there)).isOtherModel(here)).isEqualTo(isOther);
     }
 
     @Test
-    void runsThatWereMixedGoOnWithEitherVersion() {
+    void aCampaignWithMixedVersionsAcceptsAVersionThatItAlreadyContains() {
         assertThat(TWO.isOtherModel("1+bbb")).isFalse();
         assertThat(TWO.isAll("1+bbb")).isFalse();
         assertThat(TWO.and(TWO)).isEqualTo(TWO);
     }
 
     @Test
-    void releasesAreToldFromOtherCommits() {
+    void releasesAreDistinguishedFromOtherCommits() {
         assertThat(VersionStamp.read("0.1.0-SNAPSHOT, 0.1.0-SNAPSHOT+16ee1b4205b0").areReleases())
                 .isTrue();
         assertThat(VersionStamp.read("0.1.0-SNAPSHOT+53b80d33de2c").areReleases()).isTrue();

@@ -48,7 +48,7 @@ class ShardlessChecksTest {
     }
 
     @Test
-    void aRunThatExpectsNothingOfTheActorsProvesNothing() {
+    void aRunWithoutExpectationsOfItsActorsIsInconclusive() {
         assertThat(run(TEXT).summary())
                 .startsWith("INCONCLUSIVE")
                 .contains("something is expected of the actors");
@@ -59,12 +59,12 @@ class ShardlessChecksTest {
 
     /// A scenario that is written out has the defaults of its own version in the newest one.
     @Test
-    void whatIsWrittenOutCanBeReadAgain() {
+    void aShardlessScenarioSurvivesARoundTrip() {
         assertThat(parse(ScenarioWriter.write(parse(TEXT)))).isEqualTo(parse(TEXT));
     }
 
     @Test
-    void withoutCallsThereIsNothingToPutInOrder() {
+    void linearizabilityIsInconclusiveWithoutCalls() {
         var idle =
                 run(
                         """
@@ -86,13 +86,13 @@ class ShardlessChecksTest {
                 "expect: { eventually: [all-healthy: { within: 1s }] }",
                 "thresholds: { recovery.latency: [max<5s] }"
             })
-    void whatIsAskedOfPartitionsIsRefused(String line) {
+    void aSettingThatRequiresShardsIsRejected(String line) {
         assertThatThrownBy(() -> parse(TEXT + line + "\n"))
                 .hasMessageContaining("requires shards, but the scenario defines none");
     }
 
     @Test
-    void partsOfTheProtocolAreRefusedToo() {
+    void aShardlessScenarioRejectsADetectorAndRequiresANodeCount() {
         assertThatThrownBy(() -> parse(TEXT.replace("protocol:", "protocol:\n  detector: swim")))
                 .hasMessageContaining("'detector' requires shards");
         assertThatThrownBy(() -> parse(TEXT.replace(", nodes: 4", "")))
@@ -102,7 +102,7 @@ class ShardlessChecksTest {
     @Tag("slow")
     @Tag("mutants")
     @Test
-    void shrinkingLeavesWhatItIsToldTo() {
+    void shrinkingPreservesTheSettingsThatItIsToldToKeep() {
         var broken =
                 parse(
                         TEXT

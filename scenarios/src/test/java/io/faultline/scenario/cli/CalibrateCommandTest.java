@@ -61,7 +61,7 @@ class CalibrateCommandTest {
     }
 
     @Test
-    void aFileThatIsNotClearIsAnsweredWithOptions() throws IOException {
+    void anAmbiguousFileIsRejectedWithTheOptionThatResolvesIt() throws IOException {
         assertThat(calibrate("a_ms,b_ms\n20000,21000\n25000,26000\n").err())
                 .contains("has 2 columns; choose one, as in --column 'b_ms'");
         assertThat(calibrate(times("took", 20_000, 700)).err())
@@ -74,7 +74,7 @@ class CalibrateCommandTest {
 
     /// The scenario has a time-out of its own, and another one would explain the times.
     @Test
-    void theTimeoutOfTheScenarioIsTheOneThatIsChanged() throws IOException {
+    void theSuggestedChangeNamesTheTimeoutThatTheScenarioSets() throws IOException {
         var answer =
                 calibrate(
                         times("seconds", 20, 1).replace("34\n", "29\n"),

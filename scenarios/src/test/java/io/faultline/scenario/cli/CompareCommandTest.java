@@ -107,7 +107,7 @@ class CompareCommandTest {
     }
 
     @Test
-    void thePageHasBothTimelinesAndWhatDiffersFirst() throws IOException {
+    void theHtmlReportShowsBothTimelinesAndTheFirstDivergence() throws IOException {
         var page = folder.resolve("compared.html");
         compare("well", "ill", "--page", page.toString());
 
@@ -120,7 +120,7 @@ class CompareCommandTest {
     }
 
     @Test
-    void whatWentAsBeforeIsIdentical() {
+    void anUnchangedSearchIsReportedAsIdentical() {
         var compared = compare("base", "base");
         assertThat(compared.out()).startsWith("IDENTICAL  lossy: 400 runs unchanged");
         assertThat(compared.code()).isZero();
@@ -159,7 +159,7 @@ class CompareCommandTest {
     }
 
     @Test
-    void aRunIsWorseIfItsVerdictIs() {
+    void aWorseVerdictIsARegressionAndABetterVerdictIsNot() {
         var worse = compare("well", "ill/result.json");
         assertThat(worse.out())
                 .startsWith("REGRESSION  lossy: held → violated: never suspicion-withdrawn");
@@ -173,7 +173,7 @@ class CompareCommandTest {
 
     /// The second file only asks for less.
     @Test
-    void runsThatAreJudgedOtherwiseAreNotIdentical() throws IOException {
+    void runsWithIdenticalEventsButDifferentVerdictsAreReportedAsDifferent() throws IOException {
         Files.writeString(
                 folder.resolve("lenient.yaml"),
                 SCENARIO.replace("never: [suspicion-withdrawn], ", ""));
@@ -212,7 +212,7 @@ class CompareCommandTest {
     }
 
     @Test
-    void whatIsARegressionCanBeSaid() {
+    void theFailIfOptionDefinesWhatCountsAsARegression() {
         assertThat(compare("base", "slow", "--fail-if", "new.signatures > 0").code()).isZero();
         var slower = compare("base", "slow", "--fail-if", "suspicion.latency p95 > +10%");
         assertThat(slower.out())
@@ -226,7 +226,7 @@ class CompareCommandTest {
     }
 
     @Test
-    void theExampleOfThePageIsWhatIsPrinted() throws IOException {
+    void theExampleInTheGuideMatchesTheActualOutput() throws IOException {
         var search = "search failures/half-lost --seeds 1..20 --out DIR/";
         run(search + "before");
         run(search + "after --set topology.partitions=13");
@@ -279,7 +279,8 @@ class CompareCommandTest {
                     compare DIR/base DIR/slow --figure x   | 64 | has the metric 'x'; available: failing.runs, alerts
                     compare DIR/base DIR/slow --figure detection.latency | 64 | you must name a statistic, as in 'detection.latency mean'
                     """)
-    void mistakesGetASentenceAndTheirExitCode(String line, int code, String sentence) {
+    void invalidArgumentsGetAnErrorMessageAndTheMatchingExitCode(
+            String line, int code, String sentence) {
         var mistake = run(line);
         assertThat(mistake.err()).contains(sentence.replace("DIR", folder.toString()));
         assertThat(mistake.code()).isEqualTo(code);

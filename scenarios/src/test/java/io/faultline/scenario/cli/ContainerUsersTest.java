@@ -76,7 +76,7 @@ class ContainerUsersTest {
     @TempDir Path directory;
 
     @Test
-    void aContainerEnforcesItsUsersAndHasAProcessOne() throws IOException {
+    void aContainerEnforcesUserPermissionsAndHasAPid1() throws IOException {
         ShellImage.with(new TestLayer().file("script", SCRIPT))
                 .command("bash", "/script")
                 .writeArchive(directory.resolve("app.tar"));
@@ -88,7 +88,7 @@ class ContainerUsersTest {
     @Test
     @Tag("slow")
     @Tag("conformance")
-    void theRealLinuxAgrees() throws IOException, InterruptedException {
+    void theScriptPrintsTheExpectedOutputOnRealLinux() throws IOException, InterruptedException {
         assumeTrue(
                 new ProcessBuilder("unshare", "--pid", "--fork", "true").start().waitFor() == 0,
                 "needs root");

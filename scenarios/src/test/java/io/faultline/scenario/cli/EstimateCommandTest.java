@@ -33,7 +33,7 @@ class EstimateCommandTest {
     }
 
     @Test
-    void theChanceHasAnInterval() {
+    void theProbabilityIsReportedWithAConfidenceInterval() {
         var found = estimate("2-down", 3);
         assertThat(found.code()).isZero();
         assertThat(found.out())
@@ -47,12 +47,12 @@ class EstimateCommandTest {
     }
 
     @Test
-    void nobodyKnowsHowSureOneRepetitionIs() {
+    void aConfidenceIntervalNeedsAtLeastTwoRepetitions() {
         assertThat(estimate("2-down", 1).out()).contains("needs --repeat 2 or more");
     }
 
     @Test
-    void programsGetTheSame() {
+    void jsonOutputHasTheEventTheRunCountAndTheSteps() {
         var json = Fields.read(estimate("2-down", 3, "--json", "--plain").out());
         assertThat(json.text("event")).isEqualTo("2-down");
         assertThat(json.number("runs")).isEqualTo(30);
@@ -74,7 +74,7 @@ class EstimateCommandTest {
     }
 
     @Test
-    void whatWasNotSeenIsInconclusive() {
+    void anEventThatNeverOccurredIsInconclusive() {
         var found = estimate("9-down", 2);
         assertThat(found.code()).isEqualTo(2);
         assertThat(found.out()).contains("9-down did not occur in", "increase --runs");
@@ -82,7 +82,7 @@ class EstimateCommandTest {
 
     /// One of nine crashes at a fixed time, so two are never down.
     @Test
-    void seedsThatMakeNoDifferenceAreNamed() throws IOException {
+    void identicalRunsWithDifferentSeedsAreReported() throws IOException {
         var file =
                 Files.writeString(
                         folder.resolve("fixed.yaml"),
@@ -107,7 +107,7 @@ class EstimateCommandTest {
     }
 
     @Test
-    void mistakesAreNamed() {
+    void invalidOptionsAndAnExceededEventLimitAreReported() {
         assertThat(estimate("doom", 2).code()).isEqualTo(64);
         assertThat(estimate("doom", 2).err()).contains("unknown event 'doom'; known: quorum-loss");
         assertThat(estimate("2-down", 0).err()).contains("--repeat must be at least 1");

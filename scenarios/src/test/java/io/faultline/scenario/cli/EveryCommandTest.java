@@ -71,7 +71,7 @@ class EveryCommandTest {
     }
 
     @Test
-    void theTableHasEveryCommand() {
+    void theTestTableCoversEveryCommand() {
         var listed = rows().map(row -> row.command().split(" ")[0]);
 
         assertThat(Stream.concat(listed, WITHOUT_SCENARIO.stream()))

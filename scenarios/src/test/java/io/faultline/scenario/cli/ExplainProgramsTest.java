@@ -48,7 +48,7 @@ class ExplainProgramsTest {
     }
 
     @Test
-    void itReadsTheStoredEvidenceWithoutARerun() throws IOException {
+    void explainReadsTheStoredEvidenceWithoutARerun() throws IOException {
         var run = Cli.run("run", at("tickets.yaml"), "--out", at("run"));
         assertThat(run.out()).contains("office printed \"sold seat-12\" at 2.000s");
 

@@ -58,7 +58,7 @@ class ExportCommandTest {
 
     /// The rules of the Trace Event Format: each thread has a name, and its slices do not overlap.
     @Test
-    void aTimelineKeepsTheRulesOfItsFormat() {
+    void aPerfettoTimelineHasNamedThreadsAndNonOverlappingSlices() {
         var json = Fields.read(run("export DIR/run --format perfetto").out());
         var ends = new HashMap<Long, Long>();
         var threads = new HashMap<Long, String>();
@@ -103,7 +103,7 @@ class ExportCommandTest {
 
     /// The log of the released version is not packed, and has a fault that never ends.
     @Test
-    void theLogOfTheReleasedVersionIsRead() {
+    void aRunStoredByTheReleasedVersionIsExportedAsATimeline() {
         var timeline =
                 Cli.run("export", "--format", "perfetto", RELEASED.resolve("run").toString());
         assertThat(timeline.code()).isZero();
@@ -120,7 +120,7 @@ class ExportCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"run", "search", "sweep"})
-    void openMetricsHasEachFamilyOnceAndEnds(String name) {
+    void openMetricsHasEachFamilyOnceAndEndsWithEof(String name) {
         var lines = run("export --format openmetrics DIR/" + name).out().lines().toList();
         assertThat(lines.getLast()).isEqualTo("# EOF");
         var families = new HashSet<String>();
@@ -159,7 +159,7 @@ class ExportCommandTest {
     }
 
     @Test
-    void knownNamesStayAndTimesAreInSeconds() throws IOException {
+    void prometheusMetricNamesAreStableAndTimesAreInSeconds() throws IOException {
         var text = run("export DIR/run --format prometheus").out();
         var labels = "{scenario=\"three-regions\",seed=\"42\"}";
         assertThat(text)
@@ -184,7 +184,7 @@ class ExportCommandTest {
     }
 
     @Test
-    void checkpointsHaveTheNamesThatAreKnownFromMonitoring() {
+    void checkpointsAreExportedAsAPrometheusCounterAndSummary() {
         run("run worked/sc-17-newest --out DIR/checkpoints");
         assertThat(run("export DIR/checkpoints --format prometheus").out())
                 .contains("# TYPE fault_tolerance_checkpoints_total counter")
@@ -192,7 +192,7 @@ class ExportCommandTest {
     }
 
     @Test
-    void theTableOfASweepIsThatOfItsFolderAndCalculatesNothing() throws IOException {
+    void theCsvOfASweepEqualsItsStoredTableAndEscapesFormulas() throws IOException {
         var table = run("export DIR/sweep --format csv").out();
         assertThat(table)
                 .isEqualTo(Files.readString(folder.resolve("sweep/runs.csv")))
@@ -202,7 +202,7 @@ class ExportCommandTest {
     }
 
     @Test
-    void aFileHasWhatWouldBePrinted() throws IOException {
+    void theOutputFileHasTheSameContentAsStandardOutput() throws IOException {
         var file = folder.resolve("timeline.json");
         var written = run("export DIR/run --format perfetto --out " + file);
         assertThat(written).isEqualTo(new Cli(0, "", ""));
@@ -222,7 +222,7 @@ class ExportCommandTest {
                     export DIR/run/report.html --format openmetrics | 65 | report.html is corrupt: it contains no results
                     export DIR/run --format csv --out DIR/no/x   | 74 | no such directory
                     """)
-    void mistakesGetASentenceAndTheirExitCode(String line, int code, String sentence) {
+    void invalidInputGetsAnErrorMessageAndItsExitCode(String line, int code, String sentence) {
         var mistake = run(line);
         assertThat(mistake.err()).contains(sentence.replace("DIR", folder.toString()));
         assertThat(mistake.code()).isEqualTo(code);

@@ -162,7 +162,7 @@ class FailureCausesTest {
     }
 
     @Test
-    void errorsThatDifferInEveryRunDivideNoFailures() throws IOException {
+    void errorsThatDifferInEveryRunDoNotSplitAFailureGroup() throws IOException {
         search(folder.resolve("project/store.yaml"), "noisy", "--set=first=anything");
 
         assertThat(groups("noisy")).singleElement().matches(it -> it.number("count") > 3);
@@ -174,7 +174,7 @@ class FailureCausesTest {
     }
 
     @Test
-    void explainRanksByThePassingRunsOfTheSearch() throws IOException {
+    void explainRanksSuspiciousLogLinesAgainstThePassingRunsOfTheSearch() throws IOException {
         var seed = "--seed=" + groups("two").getFirst().number("firstSeed");
         var lines = Cli.run("explain", at("two"), seed, "--out", at("explained")).out().lines();
 

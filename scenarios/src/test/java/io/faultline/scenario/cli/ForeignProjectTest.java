@@ -26,7 +26,7 @@ class ForeignProjectTest {
                 "app.rb",
                 "Dockerfile"
             })
-    void itWritesNothingAndShowsAScenarioToAdapt(String sign) throws IOException {
+    void initWritesNothingAndShowsAScenarioToAdapt(String sign) throws IOException {
         Files.writeString(project.resolve(sign), "");
         var file = project.resolve("faultline.yaml");
 
@@ -39,7 +39,7 @@ class ForeignProjectTest {
     }
 
     @Test
-    void aModelCanStillBeAskedFor() throws IOException {
+    void initStillWritesAModelOnRequest() throws IOException {
         Files.writeString(project.resolve("package.json"), "");
         var file = project.resolve("model.yaml");
 

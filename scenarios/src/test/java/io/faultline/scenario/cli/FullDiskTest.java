@@ -34,7 +34,7 @@ class FullDiskTest {
                 "explain.json   | explain failures/tight-timeouts --rolls 1 --pairs 0",
                 "shrunk.yaml    | shrink failures/load-transfer --budget 1s",
             })
-    void itIsSaidAndEndsWith74(String file, String command) throws IOException {
+    void aFailedWriteNamesTheFileAndExitsWith74(String file, String command) throws IOException {
         Files.createSymbolicLink(folder.resolve(file), Path.of("/dev/full"));
         var end = Cli.run((command + " --quiet --out " + folder).split(" "));
         assertThat(end.err())

@@ -82,7 +82,7 @@ class GuidedSearchTest {
     }
 
     @Test
-    void itFindsWhatChanceMissesAndWritesTheFailureAsAScenario() throws IOException {
+    void guidanceFindsAFailureThatRandomSearchMissesAndWritesItsScenario() throws IOException {
         assertThat(search("--seeds=1..12 --jobs=1 --out @chance").code()).isZero();
 
         var search = search("--guided --seeds=1..12 --jobs=1 --out @guided");
@@ -110,13 +110,13 @@ class GuidedSearchTest {
     }
 
     @Test
-    void itRaisesNoAlarmOnTheFixedProgram() {
+    void guidanceFindsNoFailureInTheFixedProgram() {
         assertThat(search("--guided --seeds=1..12 --jobs=1 --set=fixed=true --out @out").code())
                 .isZero();
     }
 
     @Test
-    void itRequiresProgramsRandomFaultsAndOneRangeOfSeeds() {
+    void guidanceRequiresProgramsRandomFaultsAndOneRangeOfSeeds() {
         assertThat(Cli.run("search", "three-regions", "--guided", "--seeds=1..2").err())
                 .contains("--guided requires a scenario with programs");
         assertThat(search("--guided --seeds=1..2 --set=swarm=null").err()).contains("add --swarm");

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HelpCommandTest {
 
     @Test
-    void aloneItListsCommandsAndTopics() {
+    void helpWithoutArgumentsListsCommandsAndTopics() {
         var help = Cli.run("help");
         assertThat(help.code()).isZero();
         assertThat(help.out())
@@ -44,7 +44,7 @@ class HelpCommandTest {
                     help quorum              | 'failures/half-lost' (quorum-loss{permanent})
                     help entity              | protocol.actors
                     """)
-    void itExplains(String line, String sentence) {
+    void helpExplainsTheNamedTopic(String line, String sentence) {
         var help = Cli.run(line.split(" "));
         assertThat(help.code()).isZero();
         assertThat(help.out().replaceAll("\\s+", " ")).contains(sentence);
@@ -82,7 +82,7 @@ class HelpCommandTest {
                     help histogram      | no help for 'histogram'; related topics: hist/NAME.hlog, hist/NAME.hgrm
                     help zzzzzzzz       | no help for 'zzzzzzzz'
                     """)
-    void aMistypedNameGetsTheOneThatIsMeant(String line, String sentence) {
+    void aMistypedNameGetsASuggestion(String line, String sentence) {
         var help = Cli.run(line.split(" "));
         assertThat(help.code()).isEqualTo(64);
         assertThat(help.err()).contains(sentence);

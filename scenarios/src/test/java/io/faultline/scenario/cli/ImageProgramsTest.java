@@ -151,7 +151,7 @@ class ImageProgramsTest {
     }
 
     @Test
-    void anotherSettingGetsAnotherFirstStart() throws IOException {
+    void aChangedEnvironmentVariableRepeatsTheFirstStart() throws IOException {
         writeServer();
         scenario("db: { image: server.tar, environment: { SETTING: a } }", "").output();
 

@@ -36,7 +36,7 @@ class ImpactOutputTest {
     }
 
     @Test
-    void aRunShowsItDirectlyBelowTheVerdict() throws IOException {
+    void aRunShowsTheImpactDirectlyBelowTheVerdict() throws IOException {
         assertThat(run("run DIR/dark.yaml --out DIR/run").lines().skip(3).findFirst())
                 .contains("  zone-outage z1 for 20s  no        when fault ends  2 of 6  20s");
         assertThat(read("run/report.html"))
@@ -60,7 +60,7 @@ class ImpactOutputTest {
     }
 
     @Test
-    void aSearchThatDidNotRecordItIsResumed() throws IOException {
+    void aSearchWithoutImpactDataCanBeResumed() throws IOException {
         run("search DIR/dark.yaml --seeds 1..3 --out DIR/a");
         Files.writeString(
                 folder.resolve("a/runs.ndjson"),

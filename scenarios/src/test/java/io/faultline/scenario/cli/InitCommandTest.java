@@ -49,7 +49,7 @@ class InitCommandTest {
     @MethodSource("presets")
     @Tag("slow")
     @Tag("commands")
-    void withEachPresetAllIsWellInTheEnd(String preset) {
+    void theGeneratedScenarioPassesWithEveryPreset(String preset) {
         assertThat(exitCode("--like", preset, "--shards", "12", "--machines", "6", "--zones", "3"))
                 .isZero();
         assertThat(exitCode("--like", preset)).isZero();
@@ -65,7 +65,8 @@ class InitCommandTest {
 
     @ParameterizedTest
     @CsvSource({"etcd, 0.8, 4", "mongodb, 8, 12", "patroni, 20, 30.6"})
-    void theLeaderIsKilledAndAnotherOneFollows(String preset, double least, double most) {
+    void aNewLeaderIsElectedInTheExpectedTimeAfterTheLeaderIsKilled(
+            String preset, double least, double most) {
         var result = Run.of(written("--like", preset), "replay", "test").result();
         assertThat(result.verdict().exitCode()).isZero();
         long killed = first(result.trace(), NodeCrashed.class, 0);
@@ -75,7 +76,7 @@ class InitCommandTest {
 
     @ParameterizedTest
     @CsvSource({"kubernetes", "ceph", "hdfs"})
-    void theCrashLastsUntilASlowSystemReacts(String preset) {
+    void theCrashLastsLongEnoughForASlowPresetToDetectIt(String preset) {
         var scenario = written("--like", preset, "--shards", "6");
         var trace = Run.of(scenario, "replay", "test").result().trace();
         assertThat(trace.all(StatusChanged.class))
@@ -92,13 +93,13 @@ class InitCommandTest {
     }
 
     @Test
-    void withoutAPresetAllIsWellToo() {
+    void theGeneratedScenarioPassesWithoutAPreset() {
         assertThat(exitCode()).isZero();
         assertThat(exitCode("--shards", "3")).isZero();
     }
 
     @Test
-    void withAPresetAllIsWellInTheEnd() {
+    void theGeneratedScenarioPassesWithConsulInThreeZones() {
         assertThat(exitCode("--like", "consul", "--zones", "3")).isZero();
     }
 
@@ -119,13 +120,13 @@ class InitCommandTest {
 
     /// Of two shards, one is no majority, so a crash stops the other.
     @Test
-    void whatGoesWrongIsFound() {
+    void theGeneratedScenarioIsViolatedWhenTwoShardsLoseTheirQuorum() {
         assertThat(exitCode("--shards", "2")).isEqualTo(3);
     }
 
     /// That folder is run by the build.
     @Test
-    void theFolderForAProgramIsThatOfTheManual() throws IOException {
+    void theProgramOptionWritesTheExampleFromTheManual() throws IOException {
         var mine = folder.resolve("mine");
         assertThat(Cli.run("init", "--program", mine.toString()).code()).isZero();
         try (var files = Files.list(Path.of("../docs/examples/applications/my-service"))) {
@@ -137,7 +138,7 @@ class InitCommandTest {
     }
 
     @Test
-    void aFileThatIsThereStaysAsItIs() throws IOException {
+    void anExistingFileIsNotOverwritten() throws IOException {
         var file = Files.writeString(folder.resolve("mine.yaml"), "mine");
         var again = Cli.run("init", file.toString());
         assertThat(again.code()).isEqualTo(64);
@@ -146,7 +147,7 @@ class InitCommandTest {
     }
 
     @Test
-    void withoutATerminalItSaysWhatItTakes() {
+    void withoutATerminalInitReportsTheDefaultsThatItUses() {
         var file = folder.resolve("a.yaml").toString();
         assertThat(Cli.run("init", file, "--shards", "4").err())
                 .contains("no terminal to prompt on")
@@ -155,7 +156,7 @@ class InitCommandTest {
     }
 
     @Test
-    void onATerminalItAsksForWhatTheOptionsLeaveOut() {
+    void onATerminalInitPromptsOnlyForMissingOptions() {
         var file = folder.resolve("asked.yaml");
         var answers = new BufferedReader(new StringReader("consul\n\n6\n"));
         var out = new StringWriter();
@@ -185,7 +186,7 @@ class InitCommandTest {
                     --shards 0                | --shards, --machines and --zones must each be at least 1
                     --shards 1                | a single node has nothing to fail over to
                     """)
-    void whatCannotBeIsSaid(String options, String sentence) {
+    void invalidOptionsAreRejectedAndNoFileIsWritten(String options, String sentence) {
         var file = folder.resolve("no.yaml");
         var run = Cli.run(("init " + file + " " + options).split(" +"));
         assertThat(run.code()).isEqualTo(64);

@@ -50,7 +50,7 @@ class KnownDefectsTest {
     })
     @Tag("slow")
     @Tag("systems")
-    void foldersShowWhatTheirPageSays(int code, String scenario) {
+    void exampleApplicationsExitWithTheirDocumentedCodes(int code, String scenario) {
         var command =
                 "run "
                         + ROOT.resolve("docs/examples/applications")
@@ -95,7 +95,7 @@ class KnownDefectsTest {
     @MethodSource("defects")
     @Tag("slow")
     @Tag("defects")
-    void aDefectIsThereAlsoWithFewFaultsAndNotWithWhatHelps(Defect defect) {
+    void aDefectReproducesWithItsMinimalFaultsAndNotWithItsRemedy(Defect defect) {
         var source = Source.of(ROOT.resolve(defect.file()));
         assertThat(violated(defect, source, Map.of())).contains(defect.verdict());
         assertThat(violated(defect, source, defect.settings())).isEmpty();
@@ -109,7 +109,7 @@ class KnownDefectsTest {
     @Test
     @Tag("slow")
     @Tag("defects")
-    void fewRunsAreEnoughToFindTheFaultsThatADefectTakes() {
+    void shrinkingReducesADefectToAtMostThreeFaultsInThirtyRuns() {
         var defect = Museum.open().defects().get("zookeeper-4925");
         var source = Source.of(ROOT.resolve(defect.file()));
         var scenario = new ScenarioParser(Judge.VOCABULARY).parse(source, Map.of());

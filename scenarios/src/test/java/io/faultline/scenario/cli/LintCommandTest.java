@@ -17,7 +17,7 @@ class LintCommandTest {
     }
 
     @Test
-    void aSettingOfTheCommandLineIsNamedAsSuch() {
+    void aContradictionShowsTheValueSetOnTheCommandLine() {
         var lint = Cli.run("lint", "three-regions", "--set", "suspect=501ms");
         assertThat(lint.out())
                 .contains("healthy shards are suspected", "needless-suspicions")
@@ -26,7 +26,7 @@ class LintCommandTest {
     }
 
     @Test
-    void programsGetTheSame() {
+    void jsonOutputHasTheContradictionAndThePositionOfItsSetting() {
         var lint = Cli.run("lint", "failures/overlong-lease", "--json");
         var json = Fields.read(lint.out());
         assertThat(json.text("scenario")).isEqualTo("overlong-lease");
@@ -43,7 +43,7 @@ class LintCommandTest {
     }
 
     @Test
-    void aWrongScenarioIsRefusedAsByOtherCommands() {
+    void aMissingOrInvalidScenarioGetsTheUsualExitCode() {
         assertThat(Cli.run("lint", "thre-regions").code()).isEqualTo(66);
         assertThat(Cli.run("lint", "three-regions", "--set", "suspect=9s").code()).isEqualTo(65);
     }

@@ -101,14 +101,14 @@ class LogsAndFilesTest {
     }
 
     @Test
-    void aStampSelectsItsLine() {
+    void aPrintedTimestampSelectsExactlyItsLine() {
         var line = logs("two", "--grep", "day 2").out();
         var stamp = line.strip().split(" ")[0];
         assertThat(logs("two", "--from", stamp, "--to", stamp).out()).isEqualTo(line);
     }
 
     @Test
-    void mistakesAreNamedAndPrintNoLog() {
+    void invalidArgumentsAreReportedAndNoLogIsPrinted() {
         assertThat(List.of(logs("onr"), logs("--grep", "day ("), Cli.run("logs", MODEL)))
                 .allSatisfy(cli -> assertThat(cli).returns(64, Cli::code).returns("", Cli::out))
                 .satisfiesExactly(

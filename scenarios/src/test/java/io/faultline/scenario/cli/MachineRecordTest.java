@@ -74,7 +74,7 @@ class MachineRecordTest {
     }
 
     @Test
-    void itNamesAnotherKernelAndProcessorAfterTheFiles() throws IOException {
+    void aReplayNamesAChangedProcessorAndKernelAfterTheChangedFiles() throws IOException {
         record("run");
         var here = MachineManifest.in(out).orElseThrow();
         new MachineManifest("5.15.0", "the real Pentium", here.files()).write(out);

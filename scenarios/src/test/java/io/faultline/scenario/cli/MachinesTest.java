@@ -77,7 +77,7 @@ class MachinesTest {
     }
 
     @Test
-    void eachMachineRunsItsShardAndGoesOnWithItIfItIsStartedAgain() throws Exception {
+    void eachMachineRunsItsShardAndResumesItAfterARestart() throws Exception {
         assertThat(slurm(1, 0)).isZero();
         assertThat(said().out()).contains("1..40, part 1 of 20 (2 counted)");
         assertThat(slurm(1, 0)).isZero();
@@ -92,14 +92,14 @@ class MachinesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 5, 70})
-    void aVerdictIsNoFailureOfTheMachine(int exitCode) throws Exception {
+    void theClusterJobSucceedsWhateverTheVerdict(int exitCode) throws Exception {
         assertThat(slurm(1, exitCode)).isZero();
         assertThat(kubernetes(1, exitCode)).isZero();
     }
 
     @ParameterizedTest
     @ValueSource(ints = {64, 74, 130, 137, 143})
-    void aShardThatWasNotRunIsOne(int exitCode) throws Exception {
+    void theClusterJobFailsIfItsShardDidNotComplete(int exitCode) throws Exception {
         assertThat(slurm(1, exitCode)).isNotZero();
         assertThat(kubernetes(1, exitCode)).isNotZero();
     }

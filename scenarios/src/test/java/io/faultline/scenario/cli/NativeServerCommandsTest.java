@@ -103,7 +103,7 @@ class NativeServerCommandsTest {
     }
 
     @Test
-    void repeatingARunWithAnotherExecutableSaysSo() throws IOException {
+    void aReplayReportsAChangedExecutable() throws IOException {
         var out = place.resolve("out").toString();
         assertThat(Cli.run("run", scenario("echo started"), "--out", out).code()).isZero();
         assertThat(replay(out, "same").err()).doesNotContain("has changed");
@@ -118,7 +118,7 @@ class NativeServerCommandsTest {
     }
 
     @Test
-    void aCallThatIsNotSimulatedIsNamedAndKeepsAFailureFromBeingAViolation() throws IOException {
+    void anUnsupportedSystemCallIsNamedAndMakesAFailureInconclusive() throws IOException {
         var run =
                 Cli.run(
                         "run",

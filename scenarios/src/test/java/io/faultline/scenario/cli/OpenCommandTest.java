@@ -46,7 +46,7 @@ class OpenCommandTest {
     }
 
     @Test
-    void theNewestPageIsOpenedAndTheListOfAllIsNoneOfThem() throws IOException {
+    void theNewestReportIsOpenedAndTheIndexIsIgnored() throws IOException {
         page("one/search/summary.html", 1);
         var newest = page("two/abc/report.html", 3);
         page("one/sweep/sweep.html", 2);
@@ -57,7 +57,7 @@ class OpenCommandTest {
     }
 
     @Test
-    void thePageOfAFolderComesBeforeThoseInIt() throws IOException {
+    void theReportOfADirectoryIsPreferredToReportsInItsSubdirectories() throws IOException {
         var search = page("search/summary.html", 1);
         var shrunk = page("search/shrunk/seed-3/shrunk.html", 2);
         open(folder.resolve("search"), true);
@@ -75,7 +75,7 @@ class OpenCommandTest {
     }
 
     @Test
-    void withoutAPageItSaysHowToMakeOne() {
+    void withoutAReportTheErrorExplainsHowToCreateOne() {
         for (var place : List.of(folder, folder.resolve("nowhere"))) {
             var run = open(place, true);
             assertThat(run.code()).isEqualTo(Exit.MISSING_SCENARIO);
@@ -89,7 +89,7 @@ class OpenCommandTest {
     }
 
     @Test
-    void eachSystemHasItsWayToOpenAPage() {
+    void eachOperatingSystemHasItsOwnBrowserCommand() {
         var page = "a b.html";
         assertThat(command("Mac OS X", Map.of())).containsExactly("open", "a b.html");
         assertThat(command("Windows 11", Map.of())).startsWith("rundll32").endsWith("a b.html");

@@ -29,18 +29,18 @@ class OutputFileArgumentTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/dev/stdout", "/dev/fd/1", "/proc/self/fd/1"})
-    void theStandardOutputIsWrittenToByItsNames(String name) throws IOException {
+    void pathsThatNameStandardOutputWriteToThatStream(String name) throws IOException {
         assertThat(new OutputFileArgument(Path.of(name)).writer(OUT, ERR)).containsSame(OUT);
     }
 
     @Test
-    void aLinkMayLeadThere() throws IOException {
+    void aSymbolicLinkToStandardErrorWritesToThatStream() throws IOException {
         var link = Files.createSymbolicLink(folder.resolve("log"), Path.of("/dev/stderr"));
         assertThat(new OutputFileArgument(link).writer(OUT, ERR)).containsSame(ERR);
     }
 
     @Test
-    void anyOtherFileIsReplaced() throws IOException {
+    void aRegularFileIsOverwritten() throws IOException {
         var file = Files.writeString(folder.resolve("junit.xml"), "something longer");
         assertThat(new OutputFileArgument(file).writer(OUT, ERR)).isEmpty();
         new OutputFileArgument(file).write("text");
@@ -49,7 +49,7 @@ class OutputFileArgumentTest {
 
     /// The shell has opened the log for another program.
     @Test
-    void whatALogHadBeforeStays() throws Exception {
+    void writingToAFileDescriptorInAppendModeKeepsTheEarlierContent() throws Exception {
         var log = Files.writeString(folder.resolve("log"), "before\n");
         var shell =
                 new ProcessBuilder(
@@ -79,7 +79,7 @@ class OutputFileArgumentTest {
                 .toString();
     }
 
-    /// The program that [#whatALogHadBeforeStays] starts.
+    /// The program that [#writingToAFileDescriptorInAppendModeKeepsTheEarlierContent] starts.
     static final class Writing {
         private Writing() {}
 

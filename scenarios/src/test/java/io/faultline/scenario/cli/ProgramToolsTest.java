@@ -49,7 +49,7 @@ class ProgramToolsTest {
     }
 
     @Test
-    void twoJvmsMakeTheSameRun() {
+    void theDeterminismCheckFindsIdenticalRunsInTwoJvms() {
         assertThat(Cli.run("check", file, "--determinism"))
                 .returns(0, Cli::code)
                 .satisfies(cli -> assertThat(cli.out()).startsWith("workers, seed 1: identical"));
@@ -58,7 +58,7 @@ class ProgramToolsTest {
     @Test
     @Tag("slow")
     @Tag("programs")
-    void aSearchFindsTheSeedsThatFailAndWhatItTakes() throws IOException {
+    void aSearchFindsAFailureAndShrinksItToTheNecessaryFault() throws IOException {
         var out = folder.resolve("out");
         var search =
                 Cli.run("search", file, "--seeds", "1..8", "--shrink", "--out", out.toString());

@@ -37,7 +37,7 @@ class ProgressOptionsTest {
         "true,  dumb,       , PATIENT",
         "false, xterm,      , PATIENT",
     })
-    void aLineIsWrittenOverWhereSomebodySeesThat(
+    void aProgressBarIsShownOnlyOnACapableTerminalOutsideCi(
             String terminal, String kind, String buildServer, ProgressStyle gauge) {
         System.setProperty(TERMINAL, terminal);
         var environment =
@@ -49,7 +49,7 @@ class ProgressOptionsTest {
 
     @ParameterizedTest
     @CsvSource({"PLAIN, PLAIN", "JSON, JSON", "NONE, NONE"})
-    void whatIsAskedForIsDoneEverywhere(Form form, ProgressStyle gauge) {
+    void anExplicitProgressStyleOverridesTerminalDetection(Form form, ProgressStyle gauge) {
         System.setProperty(TERMINAL, "true");
         assertThat(form.gauge(new Terminal(Map.of("TERM", "xterm")))).isEqualTo(gauge);
     }
@@ -62,7 +62,7 @@ class ProgressOptionsTest {
         "--progress plain,            PLAIN",
         "--progress=PLAIN,            PLAIN",
     })
-    void whoeverIsQuietMayAskForProgressAllTheSame(String options, ProgressStyle gauge) {
+    void quietDisablesProgressUnlessAStyleIsRequested(String options, ProgressStyle gauge) {
         var parsed = new ProgressOptions();
         new CommandLine(parsed)
                 .setCaseInsensitiveEnumValuesAllowed(true)
@@ -71,7 +71,7 @@ class ProgressOptionsTest {
     }
 
     @Test
-    void linesComeEverLessOftenButBeforeABuildServerGivesUp() {
+    void theIntervalBetweenProgressLinesDoublesUpToFiveMinutes() {
         assertThat(seconds(ProgressStyle.PLAIN))
                 .startsWith(1L, 2L, 4L, 8L, 16L)
                 .endsWith(600L, 900L);

@@ -62,7 +62,7 @@ class StrictTest {
     }
 
     @Test
-    void aRunIsRedForWhatItsScenarioAsks() {
+    void aFindingFailsARunOnlyIfTheScenarioForbidsIt() {
         assertThat(run().out())
                 .startsWith("HELD  paused")
                 .contains("4 healthy shards were out of service for 3.")
@@ -75,7 +75,7 @@ class StrictTest {
     }
 
     @Test
-    void nothingMayGoWrongWhereARunIsStrict() {
+    void aFindingFailsAStrictRun() {
         var strict = run("--strict");
         assertThat(strict.code()).isEqualTo(3);
         assertThat(strict.out())
@@ -85,7 +85,7 @@ class StrictTest {
     }
 
     @Test
-    void aSearchCountsWhatIsFoundBesideFailures() {
+    void aSearchCountsFindingsAndFailsOnThemOnlyIfStrict() {
         var search = search();
         assertThat(search.code()).isZero();
         assertThat(search.out())

@@ -106,7 +106,7 @@ class SystemNamesTest {
     }
 
     @Test
-    void todaysValueIsShownAsItsNumber() throws IOException {
+    void tuneShowsTheCurrentValueOfASystemsSettingAsANumber() throws IOException {
         var tune = campaign("tune", file("consul"), "--vary", "gossip_lan.suspicion_mult=3,6");
         assertThat(tune.out()).containsPattern("current +4 ");
     }

@@ -60,7 +60,7 @@ class TuneCommandTest {
 
     /// A heartbeat every quarter of a second bears the loss of many, so 2 s and 4 s are enough.
     @Test
-    void theBestSettingsReachTheGoalWithFewerMistakesAndNotByChance() {
+    void theBestSettingsMeetTheGoalWithSignificantlyFewerFalseSuspicions() {
         assertThat(tune.out())
                 .startsWith(
                         "BETTER  lossy: heartbeat=250ms suspect=2s failure=4s is significantly"
@@ -73,7 +73,7 @@ class TuneCommandTest {
     }
 
     @Test
-    void whatWasFoundIsAScenarioThatRuns() throws IOException {
+    void theBestSettingsAreWrittenAsARunnableScenario() throws IOException {
         var best = folder.resolve("best.yaml");
         assertThat(best).hasSameTextualContentAs(folder.resolve("tune/tuned.yaml"));
         var text = Files.readString(best);
@@ -86,14 +86,14 @@ class TuneCommandTest {
 
     /// What `--set` changes is not in the file, so the file alone would mean something else.
     @Test
-    void whatTheFileWouldNotMeanIsWrittenInFull() throws IOException {
+    void theTunedScenarioIncludesCommandLineOverrides() throws IOException {
         run("tune DIR/lossy.yaml --set suspect=3s --vary failure=4s,9s --repeat 2 --out DIR/set");
         assertThat(Files.readString(folder.resolve("set/tuned.yaml")))
                 .contains("    suspect: 3s\n");
     }
 
     @Test
-    void aTuningThatWasCutOffGoesOnToTheSameFilesOnOneCore() throws IOException {
+    void anInterruptedTuningResumedWithOneJobWritesIdenticalFiles() throws IOException {
         var cut = Files.createDirectories(folder.resolve("cut"));
         Files.copy(folder.resolve("tune/plan.ndjson"), cut.resolve("plan.ndjson"));
         var runs = Files.readString(folder.resolve("tune/runs.ndjson"));
@@ -111,7 +111,7 @@ class TuneCommandTest {
 
     /// What is given up early would not have been chosen.
     @Test
-    void aThoroughTuningChoosesTheSame() throws IOException {
+    void aThoroughTuningChoosesTheSameSettingsWithoutEarlyStopping() throws IOException {
         var thorough = run(TUNE + " --thorough --out DIR/thorough --json");
         assertThat(thorough.out()).contains("\"verdict\": \"better\"").doesNotContain("givenUp");
         assertThat(Files.readString(folder.resolve("tune/tune.json"))).contains("\"givenUp\"");
@@ -120,7 +120,7 @@ class TuneCommandTest {
     }
 
     @Test
-    void aGoalThatNoSettingsReachSaysHowCloseTheyCome() {
+    void anUnreachedGoalIsReportedWithTheClosestSettings() {
         var tune =
                 run(
                         "tune DIR/lossy.yaml --goal 'detection.latency p99<1s' --vary"
@@ -134,7 +134,7 @@ class TuneCommandTest {
 
     /// The same settings twice, in other words: there is nothing to choose.
     @Test
-    void settingsThatAreNoOthersLeaveTodays() {
+    void valuesEqualToTheCurrentSettingAreTriedOnceAndChangeNothing() {
         var tune = run("tune DIR/lossy.yaml --vary suspect=2s,2000ms --repeat 2 --out DIR/same");
         assertThat(tune.out()).startsWith("TODAY  lossy: ").contains("1 cell tried");
         assertThat(tune.code()).isZero();
@@ -143,7 +143,7 @@ class TuneCommandTest {
     /// One of the first five runs fails with today's settings only. Of the further ones, as many do
     /// with both.
     @Test
-    void whatDoesNoBetterWithOtherSeedsIsSaidAndHowItWasChosenIsSeen() throws IOException {
+    void aWinnerThatIsNoBetterOnFreshSeedsIsReportedAsUnsure() throws IOException {
         var tune =
                 run(
                         "tune three-regions --vary heartbeat=250ms,500ms --repeat 5 --confirm 10"
@@ -184,7 +184,7 @@ class TuneCommandTest {
     }
 
     @Test
-    void allTimesOfTheDetectorAreVariedIfNothingIsSaid() throws IOException {
+    void allDetectorTimingsAreVariedByDefault() throws IOException {
         var tune = run("tune DIR/lossy.yaml --repeat 1 --confirm 2 --out DIR/default");
         assertThat(tune.code()).isIn(0, 2);
         assertThat(tune.out()).contains("heartbeat  suspect  failure  protocol.detector.check");
@@ -209,7 +209,7 @@ class TuneCommandTest {
                     tune DIR/lossy.yaml --vary suspect=3s --confirm 1           | 64 | faultline: --confirm must be at least 2; got 1
                     tune DIR/lossy.yaml --vary suspect=3s --repeat 0            | 64 | faultline: --repeat must be at least 1; got 0
                     """)
-    void aMistakeGetsOneMessageAndItsExitCode(String line, int code, String begin) {
+    void invalidInputGetsAnErrorMessageAndItsExitCode(String line, int code, String begin) {
         var run = run(line + " --out DIR/mistake");
         assertThat(run.err()).startsWith(begin.replace("DIR", folder.toString()));
         assertThat(run.code()).isEqualTo(code);

@@ -130,7 +130,7 @@ class TuneProgramsTest {
     }
 
     @Test
-    void aSettingThatIsNoTimeoutNeedsValues() {
+    void varyingASettingOtherThanATimeoutRequiresExplicitValues() {
         var refused = cli("tune", "refused", "--vary", "name");
 
         assertThat(refused.code()).isEqualTo(64);
@@ -217,7 +217,7 @@ class TuneProgramsTest {
     }
 
     @Test
-    void tuneSaysWhatItNeedsBeforeItRunsAnything() {
+    void tuneRejectsMissingOrInvalidOptionsBeforeAnyRun() {
         assertThat(cli("tune", "out").err()).contains("--vary timeout=around");
         assertThat(cli("tune", "out", "--vary", "timeout=around", "--minimise", "mistakes").err())
                 .contains("'false.failures' is not measured for programs");

@@ -41,7 +41,7 @@ class UpgradeCommandTest {
     }
 
     @Test
-    void whatChangesTheAnswerIsWrittenOutAndAllElseStays() throws IOException {
+    void anOldDefaultThatAffectsTheVerdictIsAddedAndOtherTextIsKept() throws IOException {
         var upgraded = Cli.run("upgrade", file.toString());
 
         assertThat(upgraded.code()).isZero();
@@ -57,7 +57,7 @@ class UpgradeCommandTest {
     }
 
     @Test
-    void exactlyTheSameRunsNeedMore() throws IOException {
+    void anExactUpgradeAddsMoreOldDefaultsAndKeepsTheFingerprint() throws IOException {
         var upgraded = Cli.run("upgrade", file.toString(), "--exact", "--in-place");
 
         assertThat(upgraded.out()).isEmpty();
@@ -99,7 +99,7 @@ class UpgradeCommandTest {
     }
 
     @Test
-    void nothingElseIsWrittenOver() {
+    void builtInScenariosOverridesAndMissingFilesAreRejected() {
         assertThat(Cli.run("upgrade", "three-regions", "--in-place").code()).isEqualTo(64);
         assertThat(Cli.run("upgrade", file.toString(), "--set", "seed=2").code()).isEqualTo(64);
         assertThat(Cli.run("upgrade", folder.resolve("june.yaml").toString()).code()).isEqualTo(66);

@@ -66,7 +66,7 @@ class VersionGuardTest {
                     tune DIR/crash.yaml --vary protocol.detector.suspect=1s,2s --confirm 2 --repeat | plan.ndjson | tune.json
                     estimate DIR/crash.yaml --event 1-down --runs 2 --repeat | ascents.ndjson |
                     """)
-    void runsOfTwoModelsAreMixedOnRequestOnly(String command, String plan, String results)
+    void runsOfTwoVersionsAreMixedOnlyOnRequest(String command, String plan, String results)
             throws IOException {
         var line = command.endsWith("..") ? command : command + " ";
         run(line + "2 --out DIR/old");
@@ -95,7 +95,7 @@ class VersionGuardTest {
 
     /// The first releases do not say of which commit they are, and their campaigns went on.
     @Test
-    void whatDoesNotNameItsCommitGoesOn() throws IOException {
+    void resultsOfAVersionWithoutACommitAreResumedWithAWarning() throws IOException {
         run("search DIR/crash.yaml --seeds 1..2 --out DIR/old");
         pretend("old/scenario.resolved.yaml", "0.1.0-SNAPSHOT");
         var more = run("search DIR/crash.yaml --seeds 1..4 --resume DIR/old");
@@ -104,7 +104,7 @@ class VersionGuardTest {
     }
 
     @Test
-    void partsOfTwoModelsAreNotMergedAndNothingIsLost() throws IOException {
+    void mergingTwoVersionsIsRefusedByDefaultAndKeepsExistingResults() throws IOException {
         run("search DIR/crash.yaml --seeds 1..2 --out DIR/part");
         run("search DIR/crash.yaml --seeds 3..4 --out DIR/all");
         pretend("part/scenario.resolved.yaml", "1+aaaaaaaaaaaa");
@@ -120,7 +120,7 @@ class VersionGuardTest {
     /// A run that this version made has to go as it did; one of another version is explained as it
     /// runs today.
     @Test
-    void anOldRunIsExplainedAsItRunsToday() throws IOException {
+    void explainRerunsAnOldRunInTheCurrentVersionAndReportsTheDivergence() throws IOException {
         run("run DIR/crash.yaml --out DIR/run");
         var result = folder.resolve("run/result.json");
         Files.writeString(

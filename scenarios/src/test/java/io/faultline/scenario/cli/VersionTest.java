@@ -63,7 +63,7 @@ class VersionTest {
     }
 
     @Test
-    void itIsTheCommitAndSaysIfTheSourcesAreOthers() throws Exception {
+    void theVersionIsTheCommitAndIsMarkedDirtyIfSourcesDiffer() throws Exception {
         git("init", "--quiet");
         git("add", "--all");
         git("commit", "--quiet", "--message", "a");
@@ -79,7 +79,7 @@ class VersionTest {
     }
 
     @Test
-    void anEditOfAnySourceButNotOfATestChangesIt() throws Exception {
+    void anEditOfAnySourceButNotOfATestChangesTheVersion() throws Exception {
         git("init", "--quiet");
         git("add", "--all");
         git("commit", "--quiet", "--message", "a");
@@ -99,7 +99,7 @@ class VersionTest {
 
     /// Also in the folder of another repository, whose commit says nothing of it.
     @Test
-    void withoutGitItIsTheSources() throws Exception {
+    void withoutGitTheVersionIsAHashOfTheSources() throws Exception {
         var sources = commit(root);
         assertThat(sources).matches("sources\\.[0-9a-f]{12}");
         var copy = Files.createDirectories(root.resolve("vendor/copy/a/src/main"));
@@ -111,7 +111,7 @@ class VersionTest {
     }
 
     @Test
-    void classesWithoutTheirJarAreInDevelopment() {
+    void classesOutsideAJarReportTheDevelopmentVersion() {
         assertThat(Version.text()).isEqualTo("development");
         assertThat(List.of(new Version().getVersion())).containsExactly("faultline development");
     }

@@ -19,7 +19,7 @@ class WatchCommandTest {
     @TempDir private Path folder;
 
     @Test
-    void thePageIsOpenedAndAnInterruptEndsIt() throws IOException {
+    void watchOpensTheBrowserAndExitsOnAnInterrupt() throws IOException {
         var file = folder.resolve("small.yaml");
         Files.writeString(
                 file, "apiVersion: faultline/v2\nname: small\ntopology: {partitions: 3}\n");
@@ -41,7 +41,7 @@ class WatchCommandTest {
     }
 
     @Test
-    void whatCannotBeSavedIsNotWatched() {
+    void aBuiltInScenarioOrAMissingFileIsRejected() {
         assertThat(Cli.run("watch", "three-regions").err())
                 .contains("./faultline scenario show three-regions > ");
         assertThat(Cli.run("watch", folder.resolve("none.yaml").toString()))

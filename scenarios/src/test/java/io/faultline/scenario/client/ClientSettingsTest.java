@@ -51,7 +51,7 @@ class ClientSettingsTest {
     }
 
     @Test
-    void aWrittenScenarioMeansTheSame() {
+    void aScenarioWithClientsSurvivesAWriteAndParseRoundTrip() {
         var scenario = parse(SHOP, Map.of()).withoutParams();
         assertThat(parse(ScenarioWriter.write(scenario), Map.of())).isEqualTo(scenario);
         assertThat(parse(ScenarioWriter.write(scenario.drawn()), Map.of()))
@@ -74,7 +74,7 @@ class ClientSettingsTest {
     }
 
     @Test
-    void aPlanWithRoomHasAFaultThatTakesEffectOnAnyHost() {
+    void aPlanBelowTheFaultLimitIncludesAFaultThatAffectsAnyHost() {
         var scenario = parse(SHOP, Map.of("swarm.kinds", "[slow-disk, message-delay, pause]"));
         for (int seed = 0; seed < 100; seed++) {
             var faults = scenario.withSeed(seed).drawn().faults();

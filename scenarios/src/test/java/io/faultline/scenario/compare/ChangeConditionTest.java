@@ -42,13 +42,13 @@ class ChangeConditionTest {
         "detection.latency p99 > -10%,  20, 8,  NOT_MET",
         "detection.latency p99 < -10%,  20, 8,  MET",
     })
-    void aChangeBeyondTheBoundIsARegressionUnlessItMayBeChance(
+    void aChangeBeyondTheBoundIsARegressionOnlyIfSignificant(
             String condition, int pairs, double after, Answer answer) {
         assertThat(answer(condition, pairs, 10 * SECOND, after * SECOND)).isEqualTo(answer);
     }
 
     @Test
-    void whateverGrowsFromNothingGrowsByMoreThanAnyShare() {
+    void growthFromZeroExceedsAnyPercentageBound() {
         var grown = new PairedDifference(new ComparedMetric("failures"), all(20, 0), all(20, 1));
         assertThat(ChangeCondition.parse("failures > +500%").answer(grown, 0.05))
                 .isEqualTo(Answer.MET);
@@ -65,7 +65,7 @@ class ChangeConditionTest {
                     failures > +10s              | requires a percentage or a number
                     new.signatures > 10%         | requires a number
                     """)
-    void whatMakesNoSenseGetsASentence(String condition, String sentence) {
+    void anInvalidConditionIsRejectedWithAnExplanation(String condition, String sentence) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> ChangeCondition.parse(condition))
                 .withMessageContaining(sentence);

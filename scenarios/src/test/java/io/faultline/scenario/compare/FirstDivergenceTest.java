@@ -23,7 +23,7 @@ class FirstDivergenceTest {
     }
 
     @Test
-    void theFirstEventThatDiffersIsTold() {
+    void theFirstDifferingEventIsReported() {
         var before = page("5 a 0 0 0 12\\n1 a 1 1 1 12\\n", "");
         var after = page("5 a 0 0 0 12\\n1 b 1 1 1 12\\n", "");
 
@@ -37,7 +37,7 @@ class FirstDivergenceTest {
     }
 
     @Test
-    void whatAPageLeavesOutIsNoDifference() {
+    void eventsOmittedFromAShortenedReportAreNotADivergence() {
         var whole = page("5 a 0 0 0 12\\n1 a 2 1 0 1\\n", "");
         var shortened = page("5 a 0 0 0 12\\n", "1, \"again …\"");
 

@@ -38,7 +38,7 @@ class SignFlipTestTest {
 
     @ParameterizedTest
     @MethodSource("sizes")
-    void chanceIsTakenForADifferenceNoMoreOftenThanSaid(double... sizes) {
+    void theFalsePositiveRateDoesNotExceedTheSignificanceLevel(double... sizes) {
         for (double level : LEVELS) {
             assertThat(alarms(sizes, it -> SignFlipTest.chance(it) <= level))
                     .as("share of patterns at the level %s", level)
@@ -48,7 +48,7 @@ class SignFlipTestTest {
 
     /// What the test above would find of a method that does not fit the data.
     @Test
-    void anIntervalForNormalValuesWouldRaiseMoreAlarms() {
+    void anIntervalThatAssumesNormalityExceedsTheFalsePositiveRate() {
         double alarms =
                 alarms(
                         new double[] {1, 1, 1, 1, 1, 1, 1, 1},
@@ -76,7 +76,7 @@ class SignFlipTestTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 6, 16, 17, 40})
-    void whatGrowsEveryTimeIsAsLikelyAsOnlyHeadsOrOnlyTails(int pairs) {
+    void anIncreaseInEveryPairHasThePValueOfAllHeadsOrAllTails(int pairs) {
         var differences = new double[pairs];
         Arrays.fill(differences, 3);
         assertThat(SignFlipTest.chance(differences))
@@ -85,14 +85,14 @@ class SignFlipTestTest {
 
     /// McNemar's exact test of 8 against 2: 2 · (1 + 10 + 45) / 2^10.
     @Test
-    void runsThatFailOnOneSideOnlyAreCounted() {
+    void binaryOutcomesGiveThePValueOfMcNemarsExactTest() {
         assertThat(SignFlipTest.chance(1, 1, 1, 1, 0, 1, 1, 1, 1, -1, 0, 0, -1))
                 .isCloseTo(0.109375, within(1e-12));
     }
 
     /// Of the sums of 1, 2 and 4 with any signs, 7 is the largest; 5 or more are two of four.
     @Test
-    void unequalDifferencesCountByTheirSizes() {
+    void differencesAreWeightedByTheirMagnitude() {
         assertThat(SignFlipTest.chance(1, 2, 4)).isEqualTo(0.25);
         assertThat(SignFlipTest.chance(-1, 2, 4)).isEqualTo(0.5);
         assertThat(SignFlipTest.chance(0, 0)).isEqualTo(1);

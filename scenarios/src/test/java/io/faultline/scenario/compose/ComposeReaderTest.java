@@ -103,7 +103,7 @@ class ComposeReaderTest {
     }
 
     @Test
-    void variablesOfTheProcessWinAndAreNamed() throws IOException {
+    void environmentVariablesOverrideDotEnvAndTheirUseIsRecorded() throws IOException {
         write(
                 "compose.yaml",
                 "services: { web: { image: 'web:$TAG', environment: [TOKEN, 'A=$NONE'] } }");

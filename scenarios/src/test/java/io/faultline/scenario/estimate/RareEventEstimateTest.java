@@ -86,7 +86,7 @@ class RareEventEstimateTest {
 
     @Test
     @Tag("slow")
-    void splittingFindsTheExactChance() {
+    void theIntervalFromSplittingContainsTheExactProbability() {
         int runs = PRECISE ? 400 : 60;
         int repetitions = PRECISE ? 60 : 24;
         var scenario = outages(5, 60);
@@ -127,7 +127,7 @@ class RareEventEstimateTest {
     /// An estimate that was interrupted ends as if it had not been.
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void whatWasFoundBeforeAnInterruptionIsNotLost(boolean plain, @TempDir Path folder)
+    void anInterruptedEstimateResumesFromItsLog(boolean plain, @TempDir Path folder)
             throws IOException {
         var scenario = outages(3, 60);
         var peril = RareEvent.of("2-down", scenario);
@@ -177,7 +177,7 @@ class RareEventEstimateTest {
 
     /// The scenario and its seed say all.
     @Test
-    void anEstimateCanBeRepeated() {
+    void theSameSeedGivesTheSameEstimate() {
         var scenario = outages(3, 60);
         var peril = RareEvent.of("quorum-loss", scenario);
         var first = RareEventEstimate.splitting(scenario, peril, 20, 4, NEW, NOTHING);
@@ -188,7 +188,7 @@ class RareEventEstimateTest {
     }
 
     @Test
-    void whatNeverHappensHasNoChanceAndNoInterval() {
+    void anEventThatNeverOccursHasProbabilityZeroAndNoInterval() {
         var scenario = outages(5, 60);
         var calm =
                 new ScenarioParser()

@@ -28,7 +28,7 @@ class ForkedRunnerTest {
     }
 
     @Test
-    void aTraceUntilATimeEndsThere() {
+    void traceUntilStopsAtTheGivenVirtualTime() {
         var text =
                 "{ apiVersion: faultline/v2, name: count, programs: { one: { main: \"%s\" } }, phases: { chaos: 1m } }"
                         .formatted(Counter.class.getName().replace("$", "$$"));

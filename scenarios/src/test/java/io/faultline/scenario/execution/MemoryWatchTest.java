@@ -37,7 +37,7 @@ class MemoryWatchTest {
     @TempDir Path folder;
 
     @Test
-    void aRunEndsWithWhatItHasAndTheRemedy() throws Exception {
+    void aRunOutOfMemoryIsInconclusiveWithPartialResultsAndARemedy() throws Exception {
         var said = faultline("run", "--json");
         var result = JsonMapper.shared().readTree(said);
 
@@ -53,7 +53,7 @@ class MemoryWatchTest {
     @Tag("slow")
     @Tag("programs")
     @Test
-    void aSearchWithSeveralRunsAtOnceGoesOn() throws Exception {
+    void aParallelSearchContinuesWhenItsRunsExhaustMemory() throws Exception {
         assertThat(faultline("search", "--seeds", "1..2"))
                 .contains("0 clean, 0 failed, 2 inconclusive")
                 .contains("FAULTLINE_JAVA_OPTS=-Xmx");

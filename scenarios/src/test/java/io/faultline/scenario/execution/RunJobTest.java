@@ -29,7 +29,7 @@ class RunJobTest {
     }
 
     @Test
-    void itsCourseIsThatOfARunHere() {
+    void aRunInAWorkerJvmHasTheSameTraceAndResultAsInProcess() {
         var options = new Run.Options("as before", "");
         var watched = new ArrayList<SimulationHandle>();
         var there = OTHERS.run(RunJob.of(scenario(), options), watched::add, _ -> true, _ -> false);
@@ -50,7 +50,7 @@ class RunJobTest {
     }
 
     @Test
-    void aJvmDoesOneJobAfterTheOtherUntilSomethingGoesOnInIt() {
+    void aWorkerJvmIsReusedOnlyIfItsLastJobLeftNothingRunning() {
         long first = OTHERS.run(new Who(), _ -> {}, _ -> false, _ -> false);
         long second = OTHERS.run(new Who(), _ -> {}, _ -> true, _ -> false);
         assertThat(second).isNotEqualTo(first);

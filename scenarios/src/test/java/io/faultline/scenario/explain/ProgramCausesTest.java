@@ -50,7 +50,7 @@ class ProgramCausesTest {
     }
 
     @Test
-    void aWriteIsLostByTheFirstFaultAfterItWasAcknowledged() {
+    void aLostWriteIsBlamedOnTheFirstFaultAfterItsAcknowledgement() {
         var chain = chain("b");
         assertThat(chain.isComplete()).isTrue();
         assertThat(chain.steps().stream().map(CausalChain.Step::text))

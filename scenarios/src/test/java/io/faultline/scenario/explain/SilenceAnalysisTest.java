@@ -132,7 +132,8 @@ class SilenceAnalysisTest {
                     own: { class: HERE.BadCable, node: n1, late: 5000 } | bad-cable on P1 | its heartbeats are late
                     own: { class: HERE.CutCable, node: n1 } | cut-cable | its heartbeats are lost
                     """)
-    void aFaultBetweenNodesIsTheCauseWhoeverWroteIt(String fault, String begins, String why) {
+    void aBuiltInOrCustomNetworkFaultIsBlamedForLostOrLateHeartbeats(
+            String fault, String begins, String why) {
         var there = fault.strip().replace("HERE", HERE);
         for (var network : List.of("latency: 1ms", "latency: 1ms, loss: 2%")) {
             var lines = lines(network, "{ during: 5s..15s, " + there + " }");
@@ -156,7 +157,7 @@ class SilenceAnalysisTest {
                     { at: 1s, clock-skew: { nodes: [n0, n1, n2], by: +1s } }
                     { during: 1s..1500ms, own: { class: HERE.BadCable, node: n0 } }
                     """)
-    void whatWasOverLongAgoIsNotBlamedForWhatTheNetworkLoses(String fault) {
+    void aFaultThatEndedLongAgoIsNotBlamedForBackgroundMessageLoss(String fault) {
         var patient =
                 "detector: { kind: heartbeat-timeout, heartbeat: 500ms, suspect: 4s, failure: 50s"
                         + " }";
@@ -176,7 +177,7 @@ class SilenceAnalysisTest {
     }
 
     @Test
-    void aNetworkThatIsSlowAllTheTimeIsTheCauseToo() {
+    void aPermanentlySlowNetworkIsBlamedForLateHeartbeats() {
         var lines =
                 lines(
                         "latency: 1ms..900ms",
@@ -189,14 +190,14 @@ class SilenceAnalysisTest {
     }
 
     @Test
-    void whoeverStoodStillUntilAMomentAgoWasNotHeardForThatReason() {
+    void aPauseThatHasJustEndedIsBlamedForTheNodesSilence() {
         var lines = lines("latency: 50ms", "{ during: 5010ms..7080ms, pause: { nodes: [n1] } }");
         assertThat(lines.getFirst()).endsWith("fault 0 begins: pause on P1");
         assertThat(lines.getLast()).endsWith(", because it was paused until 7.080s");
     }
 
     @Test
-    void aListenerThatStoodStillHeardNobody() {
+    void aPauseOfTheCoordinatorIsBlamedForMissedHeartbeats() {
         var lines =
                 lines("latency: 1ms", "{ during: 5010ms..9s, pause: { nodes: [coordinator] } }");
         assertThat(lines.getFirst()).endsWith("fault 0 begins: pause");
@@ -212,7 +213,7 @@ class SilenceAnalysisTest {
                     { during: 20s..25s, clock-skew: { nodes: [coordinator], by: -30s } } | jumped
                     { at: 20s, clock-drift: { nodes: [coordinator], ppm: 100000 } } | runs fast
                     """)
-    void whoeverIsHeardAndSuspectedAllTheSameIsSoByAWrongClock(String fault, String how) {
+    void aClockFaultIsBlamedForASuspicionDespiteArrivingHeartbeats(String fault, String how) {
         var lines =
                 lines(
                         "latency: 1ms",
@@ -228,7 +229,7 @@ class SilenceAnalysisTest {
     }
 
     @Test
-    void anAnswerThatIsLateIsNotSaidToBeMissing() {
+    void aLateResponseIsReportedAsLateRatherThanMissing() {
         var ghosts =
                 "suspicion: { policy: counting }, ghosts: { interval: 1s, timeout: 500ms,"
                         + " neighbours: 2 }";
@@ -242,7 +243,7 @@ class SilenceAnalysisTest {
     }
 
     @Test
-    void aNodeThatIsSlowIsLateThoughNothingIsBetween() {
+    void aSlowNodeIsBlamedWhenTheNetworkIsHealthy() {
         var lines =
                 lines(
                         "latency: 1ms",
@@ -269,7 +270,7 @@ class SilenceAnalysisTest {
     }
 
     @Test
-    void aFaultIsTheCauseForAsLongAsItsWorkIsNotDone() {
+    void anEndedFaultIsBlamedWhileItsWorkStillBlocksTheNode() {
         var chore = "own: { class: " + HERE + ".Chore, node: n1, takes: %s } }";
         var many = "{ every: 500ms, for: 1ms, within: 5s..8s, " + chore.formatted("900ms");
         var one = "{ during: 8600ms..8601ms, " + chore.formatted("3s");

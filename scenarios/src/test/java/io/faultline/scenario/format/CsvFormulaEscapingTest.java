@@ -23,7 +23,7 @@ class CsvFormulaEscapingTest {
                 "Dallas, Dallas",
                 "P1=3, P1=3"
             })
-    void areTextsInACellAndReadBackAsTheyWere(String text, String cell) {
+    void formulasAreEscapedAsTextAndUnescapedToTheOriginal(String text, String cell) {
         assertThat(CsvFormulaEscaping.guarded(text)).isEqualTo(cell);
         assertThat(CsvFormulaEscaping.unguarded(cell)).isEqualTo(text);
     }

@@ -31,7 +31,7 @@ class InvisibleCharactersTest {
                 "apiVersion: faultline/v1\\nname: x\\ntopology:\\n~~partitions: 3|4:1",
                 "apiVersion: faultline/v1\\nname: x\\nfaults:\\n  -~at: 1s\\n    crash: {}|4:4",
             })
-    void whereASpaceIsNeededItIsNamed(String text, String place) {
+    void aNoBreakSpaceIsReportedWhereYamlRequiresASpace(String text, String place) {
         try {
             read(text.replace('~', '\u00A0'));
         } catch (ScenarioException e) {
@@ -48,7 +48,7 @@ class InvisibleCharactersTest {
     }
 
     @Test
-    void elsewhereItIsASpaceOrPartOfAText() {
+    void aNoBreakSpaceIsTrimmedAroundKeysAndValuesAndKeptInsideText() {
         var clean =
                 "apiVersion: faultline/v1\nname: x\nabout: 5 s\ntopology: { partitions: 3 }\n"
                         + "phases: { chaos: 5s }";

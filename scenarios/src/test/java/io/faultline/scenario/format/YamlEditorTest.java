@@ -32,7 +32,7 @@ class YamlEditorTest {
                 "a:|  - c: 1|  - d: 2|; a[0].b; a:|  - c: 1|    b: x|  - d: 2|",
                 "'{\"a\": {\"c\": \"ü\"}}'; a.b; '{\"a\": {\"c\": \"ü\", \"b\": \"x\"}}'"
             })
-    void aSettingIsPutIntoATextAndAllElseStays(String text, String path, String changed) {
+    void puttingASettingLeavesTheRestOfTheTextUnchanged(String text, String path, String changed) {
         assertThat(YamlEditor.put(text.replace('|', '\n'), path, "x"))
                 .isEqualTo(changed.replace('|', '\n'));
     }

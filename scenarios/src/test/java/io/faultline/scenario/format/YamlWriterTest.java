@@ -27,7 +27,7 @@ class YamlWriterTest {
     }
 
     @Test
-    void aTextOfSeveralLinesStandsLineByLine() {
+    void aMultilineStringIsWrittenAsALiteralBlock() {
         var tree =
                 mapping(
                         "files",
@@ -75,7 +75,7 @@ class YamlWriterTest {
                 "- a\n- b",
                 "a\n  "
             })
-    void isReadAsItWas(String text) {
+    void aStringSurvivesAWriteAndReadRoundTrip(String text) {
         var written = YamlWriter.write(mapping("list", new Sequence(HERE, List.of(text(text)))));
         var entry = YamlWriter.write(mapping("key", text(text)));
         assertThat(List.of(written, entry))

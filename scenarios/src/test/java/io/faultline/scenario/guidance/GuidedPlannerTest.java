@@ -110,7 +110,7 @@ class GuidedPlannerTest {
     }
 
     @Test
-    void evenThePlansOfOneFaultHaveAnOutageOfNamedHosts() {
+    void evenASingleFaultPlanHasAnOutageThatTargetsHostsByName() {
         var settings = Map.of("swarm", "{ faults: 1, kinds: [isolation, slow-disk] }");
 
         assertThat(plans(parse(settings)))
@@ -135,7 +135,7 @@ class GuidedPlannerTest {
     }
 
     @Test
-    void aTriggerOfTheStartUpIsAimedAtInPlansThatRestartItsHost() {
+    void aStartupTriggerIsUsedMostlyInPlansThatRestartAHost() {
         var guide = new GuidedPlanner(parse(Map.of("swarm.kinds", "[kill, pause]")));
         for (int i = 0; i < 10; i++) {
             guide.learn(Optional.empty(), feedback(Map.of("host2", host(59_000, LINE, FSYNC))));

@@ -21,7 +21,7 @@ class TriggerPatternsTest {
     }
 
     @Test
-    void stackFramesAndPureDataHaveNone() {
+    void stackFramesAndLinesOfPureDataHaveNoTemplate() {
         assertThat(TriggerPatterns.line("\tat com.example.Store.open(Store.java)")).isEmpty();
         assertThat(TriggerPatterns.line("17 0x2a 3.5")).isEmpty();
         assertThat(TriggerPatterns.line("")).isEmpty();

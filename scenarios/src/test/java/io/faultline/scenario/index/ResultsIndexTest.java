@@ -82,26 +82,26 @@ class ResultsIndexTest {
     }
 
     @Test
-    void namesOfFoldersAreTextAndLeadToThem() throws IOException {
+    void directoryNamesAreEscapedInTextAndEncodedInLinks() throws IOException {
         results("50% <b>#1?/result.json", "{}");
         assertThat(rows()).contains("|./50%25%20%3Cb%3E%231%3F/result.json|50% &lt;b&gt;#1?|");
     }
 
     @Test
-    void whatIsUnfinishedLeadsToItsPageIfItHasOne() throws IOException {
+    void anUnfinishedCampaignLinksToItsInterimReport() throws IOException {
         results("on/runs.ndjson", "{}\n");
         results("on/sweep.html", "page");
         assertThat(rows()).contains("unfinished|./on/sweep.html|on|");
     }
 
     @Test
-    void anEmptyFolderHasAPageToo() throws IOException {
+    void anEmptyDirectoryGetsAnIndexWithoutRows() throws IOException {
         assertThat(rows()).isEmpty();
         assertThat(folder.resolve("index.html")).content().contains("No results yet.");
     }
 
     @Test
-    void resultsElsewhereLeaveTheUsualFolderAlone() throws IOException {
+    void resultsOutsideTheDefaultDirectoryCreateNoIndex() throws IOException {
         var before = Files.exists(ResultsIndex.USUAL);
         ResultsIndex.renew(folder.resolve("out"));
         assertThat(folder.resolve("index.html")).doesNotExist();

@@ -126,7 +126,7 @@ class CommandStackTest {
     }
 
     @Test
-    void theValuesOfAnExampleAreCopiedButNotThoseThatTheProgramReadsItself() throws IOException {
+    void valuesAreCopiedFromDotEnvExampleButNotFromDotEnv() throws IOException {
         var url = "DATABASE_URL=postgres://ann:secret@localhost/shop";
 
         assertThat(

@@ -30,7 +30,7 @@ class ComposeStackTest {
     }
 
     @Test
-    void aProxyTakesTheTrafficBeforeAPublishedAndAnExposedPort() throws IOException {
+    void addressesAreOrderedByProxyThenPublishedThenExposedPort() throws IOException {
         var stack =
                 stack(
                         """
@@ -70,7 +70,7 @@ class ComposeStackTest {
     }
 
     @Test
-    void whatIsLeftOutIsNamed() throws IOException {
+    void excludedKeysAndServicesAreReported() throws IOException {
         var stack =
                 stack(
                         """
@@ -93,7 +93,7 @@ class ComposeStackTest {
     }
 
     @Test
-    void theVariableOfComposeSelectsOtherFiles() throws IOException {
+    void theComposeFileVariableSelectsTheFilesToRead() throws IOException {
         Files.writeString(
                 directory.resolve("base.yml"), "services: { web: { image: web, ports: ['80'] } }");
         Files.writeString(

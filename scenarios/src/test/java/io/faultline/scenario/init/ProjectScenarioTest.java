@@ -220,7 +220,7 @@ class ProjectScenarioTest {
     }
 
     @Test
-    void whatCannotBeFoundIsListedAndTheClientIsAComment() throws IOException {
+    void undetectedSettingsAreListedAsGapsAndTheClientIsCommentedOut() throws IOException {
         var scenario =
                 scenario(
                         "",

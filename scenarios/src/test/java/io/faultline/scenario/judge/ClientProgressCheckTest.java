@@ -265,7 +265,7 @@ class ClientProgressCheckTest {
 
     @ParameterizedTest
     @CsvSource({"0, VIOLATED", "40, HELD"})
-    void aSystemMayTakeAsLongAsItsFirstStart(int listens, Answer answer) {
+    void aSlowFirstStartExtendsTheAllowedRecoveryTime(int listens, Answer answer) {
         var story =
                 new Story()
                         .at(0, "server", new ProgramStarted(1))
@@ -306,7 +306,7 @@ class ClientProgressCheckTest {
     }
 
     @Test
-    void anIdleClientDoesNotWait() {
+    void idleTimeBetweenCallsDoesNotCountAsAStall() {
         var story =
                 afterFault()
                         .writes(12, 13, ERROR)
@@ -347,7 +347,7 @@ class ClientProgressCheckTest {
     }
 
     @Test
-    void oneSuccessDoesNotOutweighAShortRunsLastSeconds() {
+    void oneSuccessDoesNotProveRecoveryIfAShortRunEndsWithoutProgress() {
         assertThat(afterFault().writes(12, 13, OK).answer(18)).isEmpty();
         assertThat(afterFault().writes(12, 13, OK).call("client", 13, "write x 2").answer(18))
                 .isEmpty();
@@ -364,7 +364,7 @@ class ClientProgressCheckTest {
     }
 
     @Test
-    void aClientMayGoOnFromWritingToVerifying() {
+    void aClientMaySwitchFromWritingToVerifying() {
         var story = afterFault().calls(0, 1, "read x", OK).writes(12, 20, OK);
         assertThat(story.calls(50, 60, "read x", OK).answer(60)).contains(Answer.HELD);
     }

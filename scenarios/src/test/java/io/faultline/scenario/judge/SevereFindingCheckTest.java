@@ -54,7 +54,7 @@ class SevereFindingCheckTest {
     }
 
     @Test
-    void whereAllAreDeadAndNothingWasExpectedNothingIsProved() {
+    void aPermanentQuorumLossWithoutExpectationsIsInconclusive() {
         var verdict = result(ALL_DEAD).verdict();
 
         assertThat(verdict.exitCode()).isEqualTo(2);
@@ -68,7 +68,7 @@ class SevereFindingCheckTest {
     }
 
     @Test
-    void whatIsGraveIsOnTheFirstLineAndInTheResult() throws IOException {
+    void aSevereFindingAppearsInTheFirstSummaryLineAndInTheJsonResult() throws IOException {
         var dead = run(ALL_DEAD);
         assertThat(dead.summary().lines().findFirst())
                 .contains(
@@ -116,7 +116,7 @@ class SevereFindingCheckTest {
                 "expect: { never: [recovery-livelock] }",
                 "thresholds: { suspicion.latency: [max<5s] }"
             })
-    void whoSpeaksOfOtherThingsHasNotSpokenOfTheEnd(String expected) {
+    void unrelatedExpectationsLeaveASevereFindingInconclusive(String expected) {
         assertThat(result(ALL_DEAD + expected).verdict().exitCode()).isEqualTo(2);
         assertThat(result(ALL_DEAD + expected).verdict().violated()).isEmpty();
     }
@@ -133,7 +133,8 @@ class SevereFindingCheckTest {
                 "expect: { never: [quorum-loss] }                         | 3",
                 "expect: { eventually: [{ all-healthy: { within: 30s } }] } | 3"
             })
-    void whoSpeaksOfTheEndGetsAnAnswer(String expected, int exitCode) {
+    void anExpectationThatCoversTheSevereFindingGivesADefiniteVerdict(
+            String expected, int exitCode) {
         assertThat(result(ALL_DEAD + expected).verdict().exitCode()).isEqualTo(exitCode);
     }
 
@@ -145,7 +146,7 @@ class SevereFindingCheckTest {
         "spinning-recovery, recovery-livelock{spinning}",
         "starved-recovery, starvation"
     })
-    void soItIsWithEveryGraveEnd(String name, String label) {
+    void eachKindOfSevereFindingIsInconclusiveUnlessExpectedOrForbidden(String name, String label) {
         var open = label + " is expected or forbidden";
         assertThat(silent("failures/" + name).verdict().judgements())
                 .anyMatch(judgement ->

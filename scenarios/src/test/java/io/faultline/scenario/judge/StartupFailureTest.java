@@ -25,13 +25,13 @@ class StartupFailureTest {
     }
 
     @Test
-    void thoseThatFailAndStayDown() {
+    void aProgramThatFailsAndStaysDownIsAStartupFailure() {
         assertThat(StartupFailure.all(failed().build())).hasSize(1);
         assertThat(StartupFailure.all(failed().by("faults", 2, FAULT).build())).hasSize(1);
     }
 
     @Test
-    void notThoseThatWorkWhenTheyAreStartedAgain() {
+    void aProgramThatWorksAfterARestartIsNotAStartupFailure() {
         assertThat(StartupFailure.all(again().build())).isEmpty();
         assertThat(StartupFailure.all(again().by("it", 3, new ProgramExited(0)).build())).isEmpty();
         var crash = new NodeCrashed(new NodeId("it"));
@@ -46,14 +46,14 @@ class StartupFailureTest {
     }
 
     @Test
-    void notThoseThatFailAfterAFault() {
+    void aProgramThatFailsAfterAFaultIsNotAStartupFailure() {
         var trace = new TraceBuilder().by("faults", 0, FAULT).by("it", 1, new ProgramExited(1));
         assertThat(StartupFailure.all(trace.build())).isEmpty();
     }
 
     /// It may say goodbye after that.
     @Test
-    void sayWhichExceptionEndedThem() {
+    void theMessageNamesTheExceptionThatEndedTheProgram() {
         var trace =
                 new TraceBuilder()
                         .by("it", 1, new ProgramStarted(1))

@@ -20,7 +20,7 @@ class StuckThreadTest {
     }
 
     @Test
-    void thoseThatStillWait() {
+    void aThreadThatStillWaitsAtTheEndOfTheRunIsReported() {
         var run = stuck().by("server", 2, new ThreadFreed("a")).by("b", 3, new ProgramExited(0));
         assertThat(StuckThread.in(run.build()).orElseThrow().judgement().finding())
                 .isEqualTo(
@@ -29,7 +29,7 @@ class StuckThreadTest {
     }
 
     @Test
-    void notThoseThatGotOnOrWhoseProgramIsOver() {
+    void aThreadIsNotReportedIfItResumedOrItsProgramEnded() {
         var freed = stuck().by("server", 2, new ThreadFreed("main"));
         var exited = stuck().by("server", 2, new ProgramExited(0));
         var crashed = stuck().by("faults", 2, new NodeCrashed(new NodeId("server")));

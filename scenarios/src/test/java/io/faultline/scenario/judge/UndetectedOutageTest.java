@@ -51,7 +51,8 @@ class UndetectedOutageTest {
         "round-broken,   phases.chaos=30s,  HELD",
         "partition-failed, phases.chaos=10m, VIOLATED"
     })
-    void aRunThatEndsTooEarlyProvesNothing(String label, String change, Answer expected) {
+    void aRunThatEndsBeforeTheOutageIsDetectedIsInconclusive(
+            String label, String change, Answer expected) {
         var words = change.split("=");
         assertThat(never(label, Map.of(words[0], words[1])).answer()).isEqualTo(expected);
     }

@@ -353,7 +353,7 @@ class LintRuleTest {
 
     @ParameterizedTest
     @MethodSource("twins")
-    void whatIsFoundComesTrueAndItsTwinIsWell(Twins twins) {
+    void eachRuleFlagsAHarmfulScenarioButNotItsCorrectedVariant(Twins twins) {
         var ill = written(twins.settings, twins.ill);
         var well = written(twins.settings, twins.well);
         assertThat(found(ill)).contains(twins.name());
@@ -405,7 +405,7 @@ class LintRuleTest {
     }
 
     @Test
-    void everyRuleHasTwins() {
+    void everyRuleIsCoveredByATestCase() {
         var tried =
                 Stream.concat(
                                 twins().map(Twins::name),
@@ -420,7 +420,7 @@ class LintRuleTest {
     @Test
     @Tag("slow")
     @Tag("mutants")
-    void whatHasNoEffectHasNone() {
+    void aSettingReportedAsIneffectiveDoesNotChangeTheRun() {
         var others =
                 Map.of(
                         "protocol.suspicion.strikes", "4",
@@ -479,7 +479,7 @@ class LintRuleTest {
     /// Of the scenarios that fail by their settings those are found that arithmetic can tell, and
     /// nothing in those that are put right.
     @Test
-    void theCatalogueIsFoundToContradictItselfWhereItIsMeantTo() {
+    void exactlyTheExpectedCatalogueScenariosHaveContradictions() {
         var found =
                 CATALOGUE.entrySet().stream()
                         .filter(it -> !it.getValue().isEmpty())
@@ -549,7 +549,8 @@ class LintRuleTest {
                     false | 10/s  | { retries: 4, bulkhead: 4 }
                     true  | 10/s  | { retries: 4, bulkhead: 80 }
                     """)
-    void aStormThatIsFoundNeverEnds(boolean isFound, String rate, String clients) {
+    void aRetryStormIsReportedExactlyIfTheSystemDoesNotRecover(
+            boolean isFound, String rate, String clients) {
         var written =
                 written(
                         Map.of(
@@ -578,7 +579,7 @@ class LintRuleTest {
                 "{ kind: missed-heartbeats, heartbeat: 500ms, misses: 2, confirm: 10s }",
                 "{ kind: nfd-s, heartbeat: 500ms, shift: 200ms, confirm: 10s }"
             })
-    void mistakesAreForetold(String detector) {
+    void predictedFalseSuspicionsAreWithinThirtyPercentOfTheMeasuredCount(String detector) {
         var written =
                 written(
                         Map.of(
@@ -599,7 +600,7 @@ class LintRuleTest {
 
     /// A scenario that loses its quorum by plan recovers nothing.
     @Test
-    void whereTheQuorumIsLostForGoodNothingIsRecovered() {
+    void scenariosFlaggedForPermanentQuorumLossFinishNoRecovery() {
         for (var source : CATALOGUE.keySet()) {
             if (CATALOGUE.get(source).contains("quorum-lost-for-good")) {
                 var scenario = new ScenarioParser(Judge.VOCABULARY).parse(source, Map.of());
@@ -613,7 +614,7 @@ class LintRuleTest {
     }
 
     @Test
-    void aContradictionSaysWhereItsNumbersAre() {
+    void aContradictionGivesTheValuesAndPositionsOfItsSettings() {
         var found =
                 LintRule.checkAll(
                         new ScenarioParser(Judge.VOCABULARY)

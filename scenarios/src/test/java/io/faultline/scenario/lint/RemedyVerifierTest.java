@@ -188,7 +188,7 @@ class RemedyVerifierTest {
                 "leadership: { kind: lease, lasts: 6s, valid: 5s, renew: 2s, ask: 1s }",
                 "leadership: lowest-id"
             })
-    void remediesWorkForEachKind(String part) {
+    void remediesWorkForEachKindOfDetectorAndLeadership(String part) {
         assertThat(followAll("{ " + part + " }", Duration.ofSeconds(7))).isNotEmpty();
     }
 

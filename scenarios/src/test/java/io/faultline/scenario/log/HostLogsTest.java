@@ -35,7 +35,7 @@ class HostLogsTest {
     }
 
     @Test
-    void noNameLeavesTheResults() throws IOException {
+    void hostNamesAreEscapedSoThatLogsStayInTheResultsDirectory() throws IOException {
         write("..", "../up", "merged.log");
 
         assertThat(entries("")).containsExactly("hosts");

@@ -60,7 +60,7 @@ class ChosenPresetTest {
                     { kind: zookeeper-sessions, tickTime: 6000 }        | heartbeat: 4s, timeout: 12s
                     { kind: hdfs }                                      | check: 5m
                     """)
-    void whatFollowsFromOneNumberThereFollowsHere(String preset, String settings)
+    void protocolSettingsAreDerivedFromTheSystemsOwnParameters(String preset, String settings)
             throws IOException {
         assertThat(protocol(preset)).contains(settings);
     }
@@ -76,14 +76,14 @@ class ChosenPresetTest {
                     redis-sentinel | sentinel.conf | sentinel monitor m 10.0.0.1 6379 1;sentinel down-after-milliseconds m 5000 | accusers: 1
                     hdfs          | hdfs-site.xml | <property><name>dfs.heartbeat.interval</name>;<value>2</value></property> | heartbeat: 2s
                     """)
-    void aFileOfTheSystemIsReadAsItIs(String preset, String name, String text, String settings)
-            throws IOException {
+    void aSystemsConfigurationFileIsReadUnmodified(
+            String preset, String name, String text, String settings) throws IOException {
         Files.writeString(folder.resolve(name), text.replace(';', '\n') + "\n");
         assertThat(protocol("{ kind: " + preset + ", file: " + name + " }")).contains(settings);
     }
 
     @Test
-    void whatAScenarioSaysGoesBeforeTheFile() throws IOException {
+    void aParameterInTheScenarioOverridesTheConfigurationFile() throws IOException {
         Files.writeString(folder.resolve("redis.conf"), "cluster-node-timeout 5000\n");
         assertThat(protocol("{ kind: redis-cluster, file: redis.conf, nodeTimeout: 2s }"))
                 .contains("timeout: 2s");
@@ -103,7 +103,7 @@ class ChosenPresetTest {
                     { kind: redis-sentinel, master: a }    | 4:53: 'master' selects a master in a sentinel.conf
                     { kind: kafka-brokers, sessionTimeout: 1s } | 4:29: heartbeat-timeout: heartbeat < suspect <= failure must hold
                     """)
-    void whatIsWrongIsSaidWhereItStands(String preset, String message) {
+    void anInvalidPresetSettingIsReportedAtItsPosition(String preset, String message) {
         assertThatThrownBy(() -> protocol(preset))
                 .isInstanceOf(ScenarioException.class)
                 .hasMessageContaining(message);

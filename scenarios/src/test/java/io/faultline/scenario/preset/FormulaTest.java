@@ -33,7 +33,7 @@ class FormulaTest {
         "= time-out at most 3s if off,10s",
         "= 1050ms // tick * tick,1s",
     })
-    void aSettingIsReckonedFromThem(String formula, String setting) {
+    void aFormulaComputesASettingFromTheParameters(String formula, String setting) {
         assertThat(new Formula(formula).fill(PARAMETERS)).isEqualTo(setting);
     }
 }

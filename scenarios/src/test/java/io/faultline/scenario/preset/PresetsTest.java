@@ -63,13 +63,13 @@ class PresetsTest {
     }
 
     @Test
-    void aPresetStandsForItsSettings() {
+    void aPresetExpandsToItsProtocolSettings() {
         assertThat(scenario("{ preset: kubernetes }").protocol())
                 .isEqualTo(Presets.named("kubernetes").protocol());
     }
 
     @Test
-    void whatTheScenarioSaysGoesBefore() {
+    void scenarioSettingsOverrideThePreset() {
         var protocol =
                 scenario("{ preset: kubernetes, detector: { suspect: 40s }, quorum: half-or-more }")
                         .protocol();
@@ -85,7 +85,7 @@ class PresetsTest {
     }
 
     @Test
-    void aPartOfAnotherKindIsAllTheScenariosOwn() {
+    void aSectionWithADifferentKindInheritsNothingFromThePreset() {
         assertThat(
                         scenario("{ preset: etcd, leadership: { kind: lease, lasts: 20s } }")
                                 .protocol()
@@ -97,7 +97,7 @@ class PresetsTest {
     }
 
     @Test
-    void anUnknownOneIsNamedWithThoseThereAre() {
+    void anUnknownPresetIsRejectedWithASuggestion() {
         assertThatThrownBy(() -> scenario("{ preset: kubernets }"))
                 .isInstanceOf(ScenarioException.class)
                 .hasMessageContaining("s.yaml:4:21: unknown preset 'kubernets'")
@@ -105,13 +105,13 @@ class PresetsTest {
     }
 
     @Test
-    void anErrorInItsSettingsSaysWhereTheyComeFrom() {
+    void anOverrideThatConflictsWithThePresetIsRejected() {
         assertThatThrownBy(() -> scenario("{ preset: kubernetes, detector: { suspect: 400s } }"))
                 .hasMessageContaining("heartbeat < suspect <= failure must hold");
     }
 
     @Test
-    void whatTheModelCannotSayIsRemarked() {
+    void behaviourThatAPresetOmitsIsListedInARemark() {
         var remarks = new ArrayList<String>();
         written("{ preset: patroni }", remarks);
         assertThat(remarks)
@@ -137,7 +137,7 @@ class PresetsTest {
                     { kind: redis-cluster, cluster-node-timeout: 9000 } | -
                     { kind: redis-sentinel, down-after-milliseconds: 5000 } | -
                     """)
-    void whatTheSystemTakesForLessOrMoreIsRemarked(String preset, String remark) {
+    void aParameterThatTheSystemClampsIsReportedInARemark(String preset, String remark) {
         var remarks = new ArrayList<String>();
         written("{ preset: " + preset + " }", remarks);
         remarks.removeIf(it -> it.contains("it omits"));
@@ -154,7 +154,7 @@ class PresetsTest {
 
     @ParameterizedTest
     @MethodSource("names")
-    void noneContradictsItself(String name) {
+    void everyPresetPassesLint(String name) {
         assertThat(LintRule.checkAll(written("{ preset: " + name + " }", new ArrayList<>())))
                 .isEmpty();
     }
@@ -162,7 +162,7 @@ class PresetsTest {
     /// A parameter that changes nothing would be ignored without a word.
     @ParameterizedTest
     @MethodSource("names")
-    void eachParameterOfASystemDecidesSomething(String name) {
+    void everyParameterOfAPresetIsUsedByAFormula(String name) {
         assertThat(Presets.parameters(name).keySet())
                 .allSatisfy(parameter ->
                         assertThat(Presets.formulas(name).values())
@@ -172,7 +172,7 @@ class PresetsTest {
     /// What a preset does can be looked up: in a fixed version, whose lines do not move.
     @ParameterizedTest
     @MethodSource("names")
-    void threeFactsOfEachAreFoundInItsSource(String name) {
+    void everyPresetBacksAtLeastThreeFactsWithPinnedSourceLinks(String name) {
         assertThat(Presets.named(name).decides())
                 .filteredOn(fact ->
                         !fact.lines().isEmpty()
@@ -192,7 +192,7 @@ class PresetsTest {
     @ParameterizedTest
     @MethodSource("namesWithALimit")
     @Tag("slow")
-    void whoIsGoneIsNoticedAsLateAsTheSystemSays(String name) {
+    void theSlowestDetectionIsCloseToTheSystemsDocumentedBound(String name) {
         var noticed = Presets.named(name).noticed().orElseThrow();
         assertThat(slowest(name, noticed, SEEDS))
                 .isLessThanOrEqualTo(noticed)
@@ -202,7 +202,7 @@ class PresetsTest {
     /// Silence of 18.4 times the mean interval between news, which is 1 s to 2 s, and the time for
     /// the last heartbeat to go round.
     @Test
-    void cassandraSuspectsByTheRhythmOfNews() {
+    void cassandrasSlowestDetectionTakesBetween20And38Seconds() {
         assertThat(slowest("cassandra", 12, Duration.ofSeconds(38), 20))
                 .isBetween(Duration.ofSeconds(20), Duration.ofSeconds(38));
     }
@@ -211,7 +211,7 @@ class PresetsTest {
     /// once; the two that remain of three may wait up to half a timeout for their next probe.
     @Test
     @Tag("slow")
-    void redisClusterDetectsAFailureWhenTheReportsHaveTravelled() {
+    void redisClusterDetectionIncludesTheTimeForFailureReportsToSpread() {
         var suspicion = Duration.ofMillis(22_500);
         assertThat(slowest("redis-cluster", 12, suspicion, SEEDS))
                 .isBetween(suspicion.multipliedBy(LATE).dividedBy(100), suspicion);

@@ -17,7 +17,7 @@ class ClassPathTest {
     @TempDir private Path folder;
 
     @Test
-    void aStarStandsForTheJarsOfAFolderByName() throws IOException {
+    void aWildcardExpandsToTheJarsOfADirectorySortedByName() throws IOException {
         for (var file : new String[] {"b.jar", "a.JAR", "notes.txt"}) {
             Files.createFile(folder.resolve(file));
         }
@@ -26,7 +26,7 @@ class ClassPathTest {
     }
 
     @Test
-    void aStarWithoutAJarIsRefused() {
+    void aWildcardThatMatchesNoJarIsRefused() {
         assertThatThrownBy(() -> ClassPath.of(folder + "/*", "--cp"))
                 .hasMessageContaining("that directory contains no jars");
         assertThatThrownBy(() -> ClassPath.of(folder + "/nowhere/*", "--cp"))
@@ -34,7 +34,7 @@ class ClassPathTest {
     }
 
     @Test
-    void whatMayBeMeantIsNamed() throws IOException {
+    void aMistypedPathGetsASuggestion() throws IOException {
         Files.createDirectory(folder.resolve("classes"));
         assertThatThrownBy(() -> ClassPath.of(folder + "/clases", "--cp"))
                 .hasMessageEndingWith("no such jar or directory — did you mean 'classes'?");
@@ -43,7 +43,7 @@ class ClassPathTest {
     }
 
     @Test
-    void whatABuildMakesIsNamedWithItsCommand() throws IOException {
+    void aMissingBuildOutputIsReportedWithItsBuildCommand() throws IOException {
         Files.createFile(folder.resolve("build.gradle.kts"));
         Files.createDirectories(folder.resolve("part/target"));
         Files.createFile(folder.resolve("part/pom.xml"));

@@ -83,7 +83,7 @@ class DirectoryCopyTest {
     }
 
     @Test
-    void aFurtherFileBelowALinkStaysInTheRoot() throws IOException {
+    void aPathThroughASymbolicLinkResolvesInsideTheRoot() throws IOException {
         link(source.resolve("current"), "v1");
         link(source.resolve("up"), "..");
         var copy = copy(source);

@@ -81,7 +81,7 @@ class ServerChooserTest {
     }
 
     @Test
-    void aPathPrecedesTheInstallationWhichPrecedesConda() throws IOException {
+    void anExplicitPathIsPreferredToAnInstalledServerAndBothToConda() throws IOException {
         installMicromamba();
         script("bin/valkey-server", "echo Valkey server v=8.1.2");
         var own = script("own/bin/redis-server", "echo Valkey server v=9.0.0");

@@ -52,7 +52,7 @@ class FirstFailureReportsTest {
     }
 
     @Test
-    void eachKindOfFailureHasThatOfItsFirstSeedHoweverManyRunsAreMadeAtOnce() throws IOException {
+    void theFirstFailureReportsDoNotDependOnTheNumberOfParallelRuns() throws IOException {
         var alone = pages(1);
         assertThat(alone).isNotEmpty().allSatisfy((_, page) -> assertThat(page).contains("lossy"));
         assertThat(pages(4)).isEqualTo(alone);

@@ -22,7 +22,7 @@ class MetricDistributionTest {
     }
 
     @Test
-    void theLowestSeedWithTheMostIsNamedInWhateverOrderRunsCome() {
+    void theLowestSeedWithTheMaximumIsChosenRegardlessOfRunOrder() {
         var again = spread(2, new Tally(7));
         for (var runs : List.of(List.of(THREE, SEVEN, again), List.of(again, THREE, SEVEN))) {
             var all = MetricDistribution.merge(runs);
@@ -35,13 +35,13 @@ class MetricDistributionTest {
     }
 
     @Test
-    void aRunCountsByItsLongestTime() {
+    void aRunContributesItsLongestDuration() {
         var run = spread(1, Samples.of(2_000_000_000, 5_000_000_000L, 3_000_000_000L));
         assertThat(run.text(run.most())).isEqualTo("5.000s");
     }
 
     @Test
-    void sharesArePercentagesAndAShareOfNothingIsNone() {
+    void ratiosArePercentagesAndAZeroDenominatorGivesNoValue() {
         var share = spread(1, new Ratio(1, 4));
         assertThat(share.text(share.most())).isEqualTo("25 %");
         assertThat(MetricDistribution.of(1, new Ratio(0, 0))).isEmpty();

@@ -44,7 +44,7 @@ class SearchPageTest {
     }
 
     @Test
-    void whatIsWrittenByOthersIsText() throws IOException {
+    void userSuppliedTextIsHtmlEscaped() throws IOException {
         var page = new SearchPage(search("1..5", 1), Optional.empty(), Optional.empty()).html();
         assertThat(page).contains("run '&lt;b&gt;&amp;&quot;&lt;/script&gt;.yaml'");
         assertThat(page.split("</script>", -1)).hasSize(2);
@@ -60,7 +60,7 @@ class SearchPageTest {
 
     /// As much is known after all seeds as the summary says, and every step is a seed that was run.
     @Test
-    void whatIsNewGrowsToAllThatWasFound() throws IOException {
+    void discoveriesListEverySignatureAndCoverageItemOnceInRunOrder() throws IOException {
         var report = search("1..60", 2);
         var news = report.news();
         assertThat(news)
@@ -77,7 +77,7 @@ class SearchPageTest {
     }
 
     @Test
-    void aSearchThatProvedNothingSaysSo() throws IOException {
+    void aSearchWithoutCountedRunsIsShownAsInconclusive() throws IOException {
         var nothing = search(Seeds.parse("1..3").part(4, 4), 1);
         assertThat(new SearchPage(nothing, Optional.empty(), Optional.empty()).html())
                 .contains("banner inconclusive")

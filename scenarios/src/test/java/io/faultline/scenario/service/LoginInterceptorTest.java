@@ -74,7 +74,7 @@ class LoginInterceptorTest {
     }
 
     @Test
-    void aClientGetsTheErrorThatHasStoppedItsProvision() {
+    void aClientReceivesTheErrorThatPreventedCreatingItsAccount() {
         var error = bytes("E\0\0\0\14C57P03\0\0");
         var exists = "E\0\0\0\14C42710\0\0";
         var answers = "Z\0\0\0\5I".repeat(6);

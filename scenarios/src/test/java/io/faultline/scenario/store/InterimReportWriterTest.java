@@ -21,7 +21,7 @@ class InterimReportWriterTest {
     @TempDir private Path folder;
 
     @Test
-    void thePageFollowsTheWorkAndIsLeftAloneWhenThatIsOver() throws Exception {
+    void theReportIsRewrittenPeriodicallyUntilTheWriterIsClosed() throws Exception {
         var page = folder.resolve("summary.html");
         var written = new Semaphore(0);
         var first = new CountDownLatch(1);
@@ -46,7 +46,7 @@ class InterimReportWriterTest {
     }
 
     @Test
-    void workThatIsSoonOverHasNone() throws IOException {
+    void aWriterThatIsClosedImmediatelyWritesNoReport() throws IOException {
         new InterimReportWriter(folder.resolve("summary.html"), () -> "page", () -> {}).close();
         assertThat(folder).isEmptyDirectory();
     }

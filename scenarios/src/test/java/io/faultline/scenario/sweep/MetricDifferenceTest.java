@@ -43,7 +43,7 @@ class MetricDifferenceTest {
     }
 
     @Test
-    void whatDiffersMostComesFirstAndChanceDoesNotCount() throws IOException {
+    void theLargestDifferenceComesFirstAndNoiseIsFilteredOut() throws IOException {
         var metrics = new LinkedHashMap<String, Runs>();
         // Far more metrics than one in twenty would let pass are chance and nothing else.
         for (int i = 0; i < 100; i++) {
@@ -60,7 +60,7 @@ class MetricDifferenceTest {
     }
 
     @Test
-    void ofEachMetricThereIsOneNumberAndTheMeanIfThatDiffers() throws IOException {
+    void eachMetricIsListedOnceAndByItsMeanIfTheMeanDiffers() throws IOException {
         var metrics = new LinkedHashMap<String, Runs>();
         metrics.put("latency", (cell, _) -> Samples.of(SECOND, (2 + cell) * SECOND));
         metrics.put("share", (cell, _) -> new Ratio(cell, 4));
@@ -87,7 +87,7 @@ class MetricDifferenceTest {
     }
 
     @Test
-    void oneCellDiffersFromNothing() throws IOException {
+    void aSweepWithOneCellHasNoDifferences() throws IOException {
         var metrics = new LinkedHashMap<String, Runs>();
         metrics.put("chance", (_, chance) -> new Tally(chance.nextInt(100)));
         assertThat(MetricDifference.of(cells(1, 10, metrics))).isEmpty();
@@ -95,7 +95,7 @@ class MetricDifferenceTest {
 
     /// What was not run yet is not the same.
     @Test
-    void anInterruptedSweepWithoutRunsSaysNothingOfDifferences() throws IOException {
+    void anInterruptedSweepWithoutRunsReportsNoDifferences() throws IOException {
         var cells =
                 IntStream.range(0, 2)
                         .mapToObj(i ->

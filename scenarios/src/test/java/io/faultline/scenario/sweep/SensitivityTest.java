@@ -31,7 +31,7 @@ class SensitivityTest {
 
     /// Var(2a) : Var(b) is 4 : 1.
     @Test
-    void whatAddsUpHasPartsThatAddUpAndNothingTogether() {
+    void additiveEffectsSumToOneAndHaveNoInteraction() {
         var influence = of(GRID, cell -> 2 * value(cell, "a") + value(cell, "b"));
         assertThat(influence.settings().get("a")).isCloseTo(0.8, within(1e-9));
         assertThat(influence.settings().get("b")).isCloseTo(0.2, within(1e-9));
@@ -41,7 +41,7 @@ class SensitivityTest {
 
     /// With (a − 1)(b − 1), neither does anything on its own.
     @Test
-    void whatIsDueToTwoTogetherIsDueToEach() {
+    void anInteractionCountsTowardsTheEffectOfBothSettings() {
         var influence = of(GRID, cell -> (value(cell, "a") - 1) * (value(cell, "b") - 1));
         assertThat(influence.settings().get("a")).isCloseTo(1, within(1e-9));
         assertThat(influence.settings().get("b")).isCloseTo(1, within(1e-9));
@@ -50,7 +50,7 @@ class SensitivityTest {
 
     /// As where a time-out has to be longer than another one.
     @Test
-    void aGridWithHolesTellsTheSame() {
+    void anIncompleteGridStillIdentifiesTheInfluentialSetting() {
         var cells = GRID.stream().filter(cell -> value(cell, "a") <= value(cell, "b")).toList();
         var influence = of(cells, cell -> value(cell, "b"));
         assertThat(influence.settings()).containsEntry("a", 0.0).containsEntry("c", 0.0);
@@ -58,13 +58,13 @@ class SensitivityTest {
     }
 
     @Test
-    void aNumberThatIsTheSameEverywhereDependsOnNothing() {
+    void aConstantMetricHasNoSensitivity() {
         assertThat(Sensitivity.of(GRID, new double[GRID.size()])).isEmpty();
     }
 
     /// Ten walks of fifteen steps, where the grid has 14 348 907 cells.
     @Test
-    void aFewWalksFindTheSettingsThatMatter() {
+    void morrisSamplingFindsTheInfluentialSettingsWithFewCells() {
         var axes =
                 "abcdefghijklmno".chars().mapToObj(c -> Axis.parse((char) c + "=0,1,2")).toList();
         var cells = Sampler.MORRIS.points(axes, 7);
@@ -86,7 +86,7 @@ class SensitivityTest {
 
     /// Each cell differs from the one before in one setting, but where a walk begins.
     @Test
-    void oneSettingChangesAtATime() {
+    void morrisSamplingChangesOneSettingAtATime() {
         var axes = List.of(Axis.parse("a=1..9:9"), Axis.parse("b=1..9:9"), Axis.parse("c=1..9:9"));
         var cells = Sampler.MORRIS.points(axes, 1);
         long steps = 0;

@@ -47,7 +47,7 @@ class HoldoutValidationTest {
     }
 
     @Test
-    void whatReachesAGoalThatTodaysMissIsBetter() {
+    void aCandidateThatMeetsAGoalThatTheCurrentSettingsMissIsBetter() {
         var proof =
                 proof("detection.latency p99<4s", trial(run(0, 0, 5000)), trial(run(0, 0, 3000)));
         assertThat(proof.verdict()).isEqualTo(Verdict.BETTER);
@@ -55,7 +55,7 @@ class HoldoutValidationTest {
     }
 
     @Test
-    void whatReachesItByNeedlessFailoversIsNotSimplyBetter() {
+    void meetingTheGoalWithUnnecessaryFailoversGivesAMixedVerdict() {
         var proof =
                 proof(
                         "detection.latency p99<4s",
@@ -67,7 +67,7 @@ class HoldoutValidationTest {
 
     /// The mean of the runs' percentiles is 3.95 s, but one of twenty detections takes 5 s.
     @Test
-    void aGoalIsComparedByTheNumberThatItIsJudgedBy() {
+    void theComparisonUsesTheSameStatisticAsTheGoal() {
         var best = trial(run(0, 0, 3895), run(0, 0, 5000));
         var proof = proof("detection.latency p99<4s", trial(run(0, 0, 9000)), best);
         assertThat(proof.missed()).contains(TuningGoal.parse("detection.latency p99<4s"));
@@ -78,7 +78,7 @@ class HoldoutValidationTest {
 
     /// One run of twenty is slower today, which a swap of that pair takes back.
     @Test
-    void oneSlowRunShowsNothing() {
+    void oneSlowRunOfTheCurrentSettingsDoesNotProveAGain() {
         var today = trial(run(0, 0, 3000), run(0, 0, 5000));
         var proof = proof("detection.latency p99<4s", today, trial(run(0, 0, 3000)));
         assertThat(proof.gain()).isEmpty();

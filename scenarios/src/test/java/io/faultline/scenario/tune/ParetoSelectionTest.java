@@ -21,7 +21,7 @@ class ParetoSelectionTest {
     }
 
     @Test
-    void theBestReachesTheGoalAndCostsLeast() {
+    void theCheapestCandidateThatMeetsTheGoalIsChosen() {
         var hasty = Trials.of("hasty", run(9, 0, 1000));
         var good = Trials.of("good", run(1, 0, 3000));
         var slow = Trials.of("slow", run(0, 0, 9000));
@@ -38,7 +38,7 @@ class ParetoSelectionTest {
 
     /// A little more of one cost saves most of the other one.
     @Test
-    void ofTwoCostsTheKneeIsChosen() {
+    void withTwoCostsTheKneeOfTheParetoFrontIsChosen() {
         var one = Trials.of("one", run(0, 100, 1000));
         var knee = Trials.of("knee", run(1, 10, 1000));
         var other = Trials.of("other", run(10, 0, 1000));
@@ -67,14 +67,14 @@ class ParetoSelectionTest {
 
     /// Mistakes that are too rare for these runs are rarer then.
     @Test
-    void ofEqualOnesTheMostPatientIsChosen() {
+    void aTieIsBrokenInFavourOfTheSlowestDetection() {
         var hasty = Trials.of("hasty", run(0, 0, 1000));
         var patient = Trials.of("patient", run(0, 0, 3900));
         assertThat(choose(MISTAKES, hasty, patient).chosen()).contains(patient);
     }
 
     @Test
-    void todaysSettingsStayUnlessOthersCostLess() {
+    void theCurrentSettingsAreKeptUnlessOthersCostLess() {
         var today = Trials.of("today", run(0, 0, 1000));
         var other = Trials.of("other", run(0, 0, 3900));
         assertThat(choose(MISTAKES, other, today).chosen()).contains(today);

@@ -32,7 +32,7 @@ class PooledComparisonTest {
     /// The median of a normal sample deviates by √(π/2) times as much as its mean: here by 4 ms on
     /// each side, so that the change is known to ± 11 ms.
     @Test
-    void theIntervalIsThatOfTheNormalDistribution() {
+    void theIntervalMatchesTheAnalyticalOneForNormalSamples() {
         var random = new Random(1);
         var found = PooledComparison.of(MEDIAN, runs(100, 0, random), runs(100, 5e7, random));
         var interval = found.interval().orElseThrow();
@@ -48,7 +48,7 @@ class PooledComparisonTest {
     @Tag("slow")
     @Tag("statistics")
     @Test
-    void equalSettingsSeldomDiffer() {
+    void identicalDistributionsSeldomDifferSignificantly() {
         var random = new Random(2);
         long wrong =
                 IntStream.range(0, 100)

@@ -151,7 +151,7 @@ class TunerTest {
     @Tag("slow")
     @ParameterizedTest
     @MethodSource("stalls")
-    void aQuarterOfTheRunsIsEnoughForTheSameChoice(int stalls) {
+    void earlyStoppingMakesTheSameChoiceWithAQuarterOfTheRuns(int stalls) {
         for (var costs : List.of(SUSPICIONS, BOTH)) {
             for (int chance = 0; chance < CHANCES; chance++) {
                 var early = tune(costs, false, stalls, chance);

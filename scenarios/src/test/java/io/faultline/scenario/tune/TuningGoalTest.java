@@ -34,14 +34,14 @@ class TuningGoalTest {
                 "<4s                       | a goal must be a metric and a threshold, as in"
                         + " 'detection.latency p99<400ms'; got '<4s'",
             })
-    void whatIsNoGoalIsAnsweredByWhatWouldBe(String text, String message) {
+    void anInvalidGoalIsRejectedWithAHint(String text, String message) {
         assertThatThrownBy(() -> TuningGoal.parse(text)).hasMessageStartingWith(message);
     }
 
     /// Of a hundred samples one may exceed the 99th percentile, and chance may have brought it
     /// first; it does not bring two of four.
     @Test
-    void aPercentileIsGivenUpWhenChanceDoesNotExplainWhatExceedsIt() {
+    void aPercentileGoalIsHopelessOnceSignificantlyManySamplesExceedIt() {
         var goal = TuningGoal.parse("detection.latency p99<400ms");
         assertThat(goal.isHopeless(Trials.of("", run(0, 0, 300, 350, 380, 500, 300, 300)), 20))
                 .isFalse();
@@ -52,7 +52,7 @@ class TuningGoalTest {
 
     /// Nothing that follows takes back what has exceeded a maximum.
     @Test
-    void aMaximumIsGivenUpWithTheFirstSampleBeyondIt() {
+    void aMaximumOrMinimumGoalIsHopelessAfterOneViolatingSample() {
         var goal = TuningGoal.parse("detection.latency max<400ms");
         assertThat(goal.isHopeless(Trials.of("", run(0, 0, 300, 500)), 20)).isTrue();
         assertThat(goal.isHopeless(Trials.of("", run(0, 0, 300, 350)), 20)).isFalse();
@@ -63,7 +63,7 @@ class TuningGoalTest {
 
     /// Of twenty runs, at most ten may make one mistake each.
     @Test
-    void whatHappenedIsNotUndone() {
+    void aCountGoalIsHopelessOnceTheRemainingRunsCannotOffsetTheTotal() {
         var twice = Trials.of("", run(0, 0), run(2, 0), run(0, 0));
         assertThat(TuningGoal.parse("false.suspicions=0").isHopeless(twice, 20)).isTrue();
         assertThat(TuningGoal.parse("false.suspicions<0.5").isHopeless(twice, 20)).isFalse();
@@ -74,7 +74,7 @@ class TuningGoalTest {
     }
 
     @Test
-    void allRunsTogetherReachAGoalAndRunsWithoutSamplesDoNot() {
+    void aGoalIsCheckedOnPooledSamplesAndIsNotMetWithoutSamples() {
         var goal = TuningGoal.parse("detection.latency p50<400ms");
         assertThat(goal.isReached(Trials.of("", run(0, 0, 500), run(0, 0, 300, 350)))).isTrue();
         assertThat(goal.isReached(Trials.of("", run(0, 0, 300), run(0, 0, 500, 500)))).isFalse();

@@ -12,7 +12,7 @@ import java.util.List;
 class TuningObjectiveTest {
 
     @Test
-    void aCostIsAMetricAStatisticOfItOrAWord() {
+    void anObjectiveIsParsedFromAMetricWithAnOptionalStatistic() {
         assertThat(TuningObjective.parseAll(List.of(" health.ratio "), true))
                 .hasToString("[maximise health.ratio]");
         assertThat(TuningObjective.parseAll(List.of("recovery.latency p(95)"), false))
@@ -21,7 +21,7 @@ class TuningObjectiveTest {
 
     /// A node that only stands still is there, but a recovery of it is as needless.
     @Test
-    void aNeedlessFailoverIsAMistake() {
+    void theMistakesObjectiveIncludesUnnecessaryFailures() {
         assertThat(TuningObjective.parseAll(List.of("false.failures", "mistakes"), false))
                 .extracting(cost -> cost.figure().name())
                 .containsExactly("false.failures", "unnecessary.failures", "false.suspicions");
@@ -37,7 +37,7 @@ class TuningObjectiveTest {
                 "failures mean           | 'failures' is a single value and takes no statistic",
                 "mistake                 | unknown metric 'mistake'",
             })
-    void whatIsNoCostIsAnsweredByWhatWouldBe(String text, String message) {
+    void anInvalidObjectiveIsRejectedWithAHint(String text, String message) {
         assertThatThrownBy(() -> TuningObjective.parseAll(List.of(text), false))
                 .hasMessageStartingWith(message);
     }

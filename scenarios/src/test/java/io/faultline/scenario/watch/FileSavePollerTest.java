@@ -37,7 +37,7 @@ class FileSavePollerTest {
     }
 
     @Test
-    void aFileThatIsWrittenIntoIsSavedOnceItIsAtRest() throws IOException {
+    void aSaveIsReportedOnceTheFileStopsChanging() throws IOException {
         assertThat(said()).isZero();
         Files.writeString(file, "half");
         assertThat(saves.look()).isFalse();
@@ -47,7 +47,7 @@ class FileSavePollerTest {
     }
 
     @Test
-    void anotherFileMayTakeItsPlaceAfterAMomentWithoutAny() throws IOException {
+    void deletingAndReplacingTheFileCountsAsOneSave() throws IOException {
         var other = Files.writeString(folder.resolve("a.yaml~"), "first");
         Files.setLastModifiedTime(other, Files.getLastModifiedTime(file));
         Files.delete(file);
@@ -58,7 +58,7 @@ class FileSavePollerTest {
     }
 
     @Test
-    void aMomentOfAnEmptyFileIsNoSave() throws IOException {
+    void aBrieflyEmptyFileDoesNotCountAsASave() throws IOException {
         Files.writeString(file, "");
         for (int i = 0; i < 3; i++) {
             assertThat(saves.look()).isFalse();
@@ -68,7 +68,7 @@ class FileSavePollerTest {
     }
 
     @Test
-    void whatStaysAwayIsGoneAndMayComeBack() throws IOException {
+    void aLastingDeletionAndALaterRecreationAreEachReportedOnce() throws IOException {
         Files.delete(file);
         assertThat(said()).isEqualTo(1);
         Files.writeString(file, "first");
@@ -76,7 +76,7 @@ class FileSavePollerTest {
     }
 
     @Test
-    void filesBesideItCountAsWell() throws IOException {
+    void changesToAdditionalWatchedFilesCountAsSaves() throws IOException {
         var other = Files.writeString(folder.resolve("rtt.csv"), "a,b");
         saves.beside(List.of(other));
         assertThat(said()).isZero();

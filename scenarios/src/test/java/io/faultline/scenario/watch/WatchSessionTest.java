@@ -100,7 +100,7 @@ class WatchSessionTest {
     }
 
     @Test
-    void mistakesAreShownAtTheirLinesAboveTheLastRunUntilTheyArePutRight() throws Exception {
+    void errorsAreShownWithTheirLinesAndTheLastRunIsKeptUntilTheyAreFixed() throws Exception {
         assertThat(ask("/run")).contains("200 OK", "--seed 1");
         save(TEXT.replace("partitions: 3", "partitons: 3"));
         assertThat(next()).startsWith(file + ":3:13: ");
@@ -113,7 +113,7 @@ class WatchSessionTest {
     }
 
     @Test
-    void aRunWithoutAnEndIsGivenUpWhenTheFileIsSavedAgain() throws Exception {
+    void anEndlessRunIsCancelledWhenTheFileIsSavedAgain() throws Exception {
         save(ENDLESS);
         while (!ask("/").contains("of virtual time")) {
             assertThat(said).as("what has ended").isEmpty();
@@ -123,7 +123,7 @@ class WatchSessionTest {
     }
 
     @Test
-    void onlyItsOwnPagesAndReadersOnThisMachineMayAsk() throws IOException {
+    void theServerAcceptsOnlyLocalSameOriginGetRequests() throws IOException {
         var host = "127.0.0.1:" + watching.address().getPort();
         assertThat(ask("GET /", "Host: " + host, "Origin: http://" + host)).contains("200 OK");
         assertThat(ask("GET /", "Host: localhost:1", "Sec-Fetch-Site: none")).contains("200 OK");
@@ -142,7 +142,7 @@ class WatchSessionTest {
     }
 
     @Test
-    void aPortIsTakenOnce() {
+    void aSecondSessionCannotBindTheSamePort() {
         assertThatThrownBy(() -> watching(watching.address().getPort()))
                 .isInstanceOf(BindException.class);
     }

@@ -116,7 +116,7 @@ class WorkerJvmPoolTest {
     }
 
     @Test
-    void whoeverWaitsForAJobHearsHowItsJvmHasEnded() {
+    void theCallerGetsTheExitCodeAndLastOutputOfALostJvm() {
         var simulations = new ArrayList<SimulationHandle>();
         var jvms = new WorkerJvmPool(() -> JvmCommand.of(List.of("-XX:TieredStopAtLevel=1")));
         assertThatThrownBy(() -> jvms.run(new Fatal(3), simulations::add, _ -> true, _ -> false))
@@ -127,7 +127,7 @@ class WorkerJvmPoolTest {
     }
 
     @Test
-    void whatEarlierJobsMayHaveSpoiledIsDoneAgainInANewJvm() {
+    void aJobThatRunsOutOfMemoryInAReusedJvmIsRetriedInAFreshJvm() {
         var jvms = new WorkerJvmPool(() -> JvmCommand.of(List.of("-XX:TieredStopAtLevel=1")));
         assertThat(count(jvms, false)).isEqualTo(1);
         assertThat(count(jvms, false)).isEqualTo(2);

@@ -88,7 +88,7 @@ class BuildInputsTest {
     }
 
     @Test
-    void everyFileOfAProjectCounts() throws IOException {
+    void filesAnywhereInAProjectAreBuildInputs() throws IOException {
         maven();
         watches(
                 "src/main/resources/out/notes.log",
@@ -100,7 +100,7 @@ class BuildInputsTest {
     }
 
     @Test
-    void aFileThatAPomNamesCountsAnywhere() throws IOException {
+    void aFileThatAPomNamesIsABuildInputEvenOutsideTheProject() throws IOException {
         maven();
         watches(
                 "values.txt",
@@ -115,7 +115,7 @@ class BuildInputsTest {
     }
 
     @Test
-    void mavensSettingsCount() throws IOException {
+    void mavenSettingsAreBuildInputs() throws IOException {
         maven();
         project.variables.put("MAVEN_ARGS", "-s ../team.xml -Dextra=../given");
         watches(
@@ -126,7 +126,7 @@ class BuildInputsTest {
     }
 
     @Test
-    void resultsScenariosTestsAndOutputsDoNotCount() throws IOException {
+    void resultsScenariosTestsAndOutputsAreNotBuildInputs() throws IOException {
         maven();
         project.write("src/main/java/A.java", "");
         ignores(
@@ -145,7 +145,7 @@ class BuildInputsTest {
     }
 
     @Test
-    void aVariableCountsIfTheToolOrAFileReadsIt() throws IOException {
+    void anEnvironmentVariableIsABuildInputIfTheToolOrAFileReadsIt() throws IOException {
         maven();
         project.write("src/main/resources/app.properties", "region=${env.SHOP_REGION}");
         assertThat(List.of("SHOP_STAGE", "SHOP_REGION", "MAVEN_ARGS", "MAVEN_OPTS"))
@@ -154,14 +154,14 @@ class BuildInputsTest {
     }
 
     @Test
-    void theJdkCounts() throws IOException {
+    void theJdkIsABuildInput() throws IOException {
         maven();
         project.variables.put("JAVA_HOME", project.path("../jdk").toString());
         watches("../jdk/release");
     }
 
     @Test
-    void gradlesScriptsSettingsAndWhatTheyNameCount() throws IOException {
+    void gradleScriptsSettingsAndTheirReferencesAreBuildInputs() throws IOException {
         gradle();
         watches(
                 "gradle.properties",

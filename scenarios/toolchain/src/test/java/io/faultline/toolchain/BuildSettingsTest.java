@@ -59,7 +59,7 @@ class BuildSettingsTest {
     }
 
     @Test
-    void aVariableNamesAJdkInAnyPlace() throws IOException {
+    void aVersionedJavaHomeVariableLocatesAJdkInAnyDirectory() throws IOException {
         var home = jdk("old", "1.8.0_452");
 
         assertThat(

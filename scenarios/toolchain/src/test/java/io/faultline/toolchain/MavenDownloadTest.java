@@ -73,7 +73,7 @@ class MavenDownloadTest {
     }
 
     @Test
-    void itIsFetchedOnceWithTheCredentialsOfTheMirror() throws IOException {
+    void mavenIsDownloadedOnceWithTheCredentialsOfTheMirror() throws IOException {
         var command = download.command(environment("", "/maven2/"));
 
         assertThat(download.command(environment("", "/maven2/"))).isEqualTo(command);
@@ -82,7 +82,7 @@ class MavenDownloadTest {
     }
 
     @Test
-    void anotherFileIsNotUnpacked() {
+    void anArchiveWithTheWrongChecksumIsNotUnpacked() {
         zip[zip.length / 2]++;
 
         assertThatThrownBy(() -> download.command(environment("", "/maven2")))
@@ -99,7 +99,7 @@ class MavenDownloadTest {
     }
 
     @Test
-    void thePinnedReleaseIsThatOfTheWrapper() throws IOException {
+    void thePinnedVersionAndChecksumMatchTheMavenWrapper() throws IOException {
         assertThat(Files.readString(Path.of("../../.mvn/wrapper/maven-wrapper.properties")))
                 .contains(
                         "apache-maven-" + MavenDownload.PINNED.version() + "-bin.zip",

@@ -26,7 +26,7 @@ class SourceFileTest {
     }
 
     @Test
-    void theyAreCompiledWithTheClassesBesideThemAndThoseOfClients() throws IOException {
+    void aSourceFileIsCompiledWithItsSiblingsAndTheClientLibrary() throws IOException {
         write("Other.java", "record Other(String name) {}");
         write(
                 "Client.java",
@@ -53,7 +53,7 @@ class SourceFileTest {
     }
 
     @Test
-    void theyMayBeInPackages() throws IOException {
+    void aSourceFileMayBeInAPackageAndImportOtherPackages() throws IOException {
         Files.createDirectories(folder.resolve("src/acme/shop"));
         Files.createDirectories(folder.resolve("src/acme/till"));
         write("src/acme/shop/Price.java", "package acme.shop; public record Price(int euros) {}");
@@ -72,7 +72,7 @@ class SourceFileTest {
     }
 
     @Test
-    void theyAreCompiledAnewForOtherClasses() throws IOException {
+    void aSourceFileIsRecompiledWhenItsClassPathChanges() throws IOException {
         write("Other.java", "public class Other {}");
         var needed = source("Other.java").compile().classes();
         var one = Files.createDirectories(folder.resolve("client")).resolve("Client.java");

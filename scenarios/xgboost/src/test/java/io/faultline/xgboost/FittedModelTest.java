@@ -72,7 +72,7 @@ class FittedModelTest {
     }
 
     @Test
-    void mostFailuresAreForeseenAndMostAlarmsAreTrue() {
+    void theTrainedModelExceedsTheRecallAndPrecisionThresholds() {
         var found = Found.of(folder.resolve("model.json"));
         assertThat(found.avoided() + found.missed()).isEqualTo(70);
         assertThat(found.recall()).isGreaterThan(0.8);
@@ -81,7 +81,7 @@ class FittedModelTest {
 
     /// Negative control: what was measured says nothing if failures are labelled as others.
     @Test
-    void aModelThatHasLearntNonsenseForeseesNothing() throws XGBoostError {
+    void aModelTrainedOnShuffledLabelsHasLowRecall() throws XGBoostError {
         var shuffled =
                 IntStream.range(0, examples.size())
                         .mapToObj(i ->
@@ -95,7 +95,7 @@ class FittedModelTest {
     }
 
     @Test
-    void theSameRunsGiveTheSameModelAndTheSameModelTheSameRun() throws IOException, XGBoostError {
+    void trainingAndRunsWithTheTrainedModelAreDeterministic() throws IOException, XGBoostError {
         var again = folder.resolve("again.json");
         Training.fit(examples).saveModel(again.toString());
         assertThat(again).hasSameBinaryContentAs(folder.resolve("model.json"));
@@ -109,7 +109,7 @@ class FittedModelTest {
     }
 
     @Test
-    void withoutAModelOrFailuresThereIsAnExplanation() {
+    void aMissingModelOrTrainingDataWithoutFailuresIsRejected() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new FittedModel("nowhere.json"))
                 .withMessageContaining("create one with io.faultline.xgboost.Training");

@@ -64,7 +64,7 @@ class AnswerTest {
     private final Simulation simulation = new Simulation(1);
 
     @Test
-    void outsideAnEventAndOutsideARun() {
+    void toStringAndEqualsOfAnEntityWorkOutsideAnEventAndOutsideARun() {
         var ann = new Account("ann");
         assertThat(ann).hasToString("Account(ann)").isEqualTo(new Account("ann"));
         simulation.within(() -> assertThat(ann).hasToString("Account(ann)"));
@@ -74,7 +74,7 @@ class AnswerTest {
     }
 
     @Test
-    void inAnEventNothingIsPostedForThem() {
+    void objectMethodsOfAnEntityPostNoEventsWhenCalledInAnEvent() {
         simulation.within(() -> new Account("bob").collect(new Account("ann")));
         simulation.run();
         assertThat(Said.in(simulation))
@@ -86,7 +86,7 @@ class AnswerTest {
     }
 
     @Test
-    void inTheMessageOfAFailure() {
+    void aFailureMessageNamesEntitiesByTheirToString() {
         simulation.within(() -> new Account("bob").fail(new Account("ann")));
         assertThatThrownBy(simulation::run)
                 .hasMessageContaining("in Account(bob).fail(Account(ann)): ")
@@ -117,7 +117,7 @@ class AnswerTest {
     }
 
     @Test
-    void whereTheKernelAsksAClassThatIsNoEntity() {
+    void aToStringInheritedFromANonEntityNamesTheActorWithoutExtraEvents() {
         simulation.within(() -> new Node().start());
         simulation.run();
         assertThat(simulation.trace().get(0).actor()).isEqualTo("n1");
@@ -139,7 +139,7 @@ class AnswerTest {
     }
 
     @Test
-    void aNameThatFailsHidesNoFailure() {
+    void aFailingToStringDoesNotHideTheOriginalFailure() {
         simulation.within(() -> new Broken().fail());
         assertThatThrownBy(simulation::run)
                 .hasMessageContaining("in Broken.fail(): ")
@@ -164,7 +164,7 @@ class AnswerTest {
     }
 
     @Test
-    void anAnswerCannotWait() {
+    void waitingInsideToStringFailsTheRun() {
         simulation.within(() -> new Sleepy().speak());
         assertThatThrownBy(simulation::run)
                 .hasRootCauseMessage(

@@ -32,7 +32,7 @@ class AwaitedTest {
     }
 
     @Test
-    void theFirstThatComesEndsTheWaitAndNothingElseIsTaken() {
+    void anyReturnsTheFirstReadyAlternativeAndConsumesNoOther() {
         waitsForAny(0, "ann", 100);
         stage.at(10, "bob", () -> orders.put("bread"));
         stage.at(10, "bob", bell::signal);
@@ -50,7 +50,7 @@ class AwaitedTest {
     }
 
     @Test
-    void ofWhatIsThereAlreadyTheFirstInTheListCounts() {
+    void anyPrefersTheFirstListedOfSeveralReadyAlternatives() {
         stage.at(0, "bob", () -> orders.put("bread"));
         stage.at(0, "bob", bell::signal);
         waitsForAny(1, "ann", 0);
@@ -66,7 +66,7 @@ class AwaitedTest {
 
     /// Ann wants two ovens, and bob one: he gets it once she has left the line.
     @Test
-    void whoeverHasGotSomethingElseMakesWayInTheOtherLines() {
+    void aWaiterServedByOneAlternativeLeavesTheOtherQueues() {
         stage.at(0, "cat", ovens::acquire);
         stage.at(1, "ann", () -> say(Awaited.any(ovens.acquiring(2), flour.taking(50))));
         stage.at(
@@ -84,7 +84,7 @@ class AwaitedTest {
     }
 
     @Test
-    void allAreThereWhenTheLastIs() {
+    void allReturnsWhenTheLastRequestIsSatisfied() {
         stage.at(
                 0,
                 "ann",
@@ -103,7 +103,7 @@ class AwaitedTest {
     }
 
     @Test
-    void whatHasComeWhenTheTimeIsOverStaysTakenAndCanBeGivenBack() {
+    void resourcesAcquiredBeforeATimeoutStayHeldAndCanBeReleased() {
         stage.at(
                 0,
                 "ann",
@@ -122,7 +122,7 @@ class AwaitedTest {
     }
 
     @Test
-    void anInterruptionEndsTheWaitInEveryLine() {
+    void anInterruptionRemovesTheWaiterFromEveryQueue() {
         stage.at(
                 0,
                 "ann",
@@ -141,7 +141,7 @@ class AwaitedTest {
     }
 
     @Test
-    void theRunSaysForWhatAnEventWaits() {
+    void aSuspensionListsTheAlternativesThatItsEventWaitsFor() {
         stage.at(0, "ann", () -> Awaited.any(orders.taking(), bell.awaiting()));
         stage.run();
         assertThat(stage.simulation().suspensions().getFirst().toString())
@@ -149,7 +149,7 @@ class AwaitedTest {
     }
 
     @Test
-    void oneOfTheseIsWaitedForOnce() {
+    void awaitingTheSameRequestTwiceIsRejected() {
         stage.at(
                 0,
                 "ann",

@@ -54,7 +54,7 @@ class InterruptionTest {
 
     /// How a machine that breaks down finishes its work: the reason says for how long it stands.
     @Test
-    void workThatIsInterruptedCanBeTakenUpWhereItWasLeft() {
+    void interruptedWorkCanResumeWithItsRemainingTime() {
         stage.at(
                 0,
                 "machine",
@@ -89,7 +89,7 @@ class InterruptionTest {
     }
 
     @Test
-    void whoeverIsInterruptedInALineLeavesItAndKeepsWhatItHas() {
+    void anInterruptedWaiterLeavesTheQueueAndKeepsItsAcquiredResources() {
         var tellers = stage.make(() -> new Resource("tellers", 3));
         stage.at(0, "ann", () -> tellers.acquire(1));
         waits(
@@ -109,7 +109,7 @@ class InterruptionTest {
     }
 
     @Test
-    void whatAnInterruptedEventBroughtIsNotHandedOver() {
+    void anInterruptedPutDoesNotDeliverItsElement() {
         var post = stage.make(() -> new Channel<String>("post"));
         var inbox = stage.make(() -> new Store<String>("inbox", 1));
         waits(0, "ann", () -> post.put("letter"));
@@ -144,7 +144,7 @@ class InterruptionTest {
     }
 
     @Test
-    void aCallThatTheCallerIsTornFromGoesOnAndItsAnswerIsDropped() {
+    void aCallContinuesAfterItsCallerIsInterruptedAndItsResultIsDropped() {
         var clerk = stage.make(Clerk::new);
         waits(0, "ann", () -> say(clerk.serve()));
         interrupts(10, "bob", "ann", "closing");
@@ -155,7 +155,7 @@ class InterruptionTest {
 
     /// The teller is free at 10, and ann has it before she goes on: she keeps it.
     @Test
-    void whoeverHasGotWhatItWaitedForIsInterruptedAtItsNextWait() {
+    void aWaiterThatWasAlreadyServedIsInterruptedAtItsNextWait() {
         var teller = stage.make(() -> new Resource("teller", 1));
         stage.at(0, "bob", teller::acquire);
         waits(
@@ -201,7 +201,7 @@ class InterruptionTest {
     }
 
     @Test
-    void aSleeperInterruptsAtItsLocalClock() {
+    void anInterruptionAfterASleepHappensAtTheSendersLocalTime() {
         waits(0, "ann", () -> Kronos.blockingSleep(100));
         stage.at(
                 0,
@@ -227,7 +227,7 @@ class InterruptionTest {
     }
 
     @Test
-    void codeOutsideTheOrderOfEventsCanInterruptAndCannotBeInterrupted() {
+    void codeOutsideAnEventCanInterruptButCannotBeInterrupted() {
         waits(0, "ann", () -> Kronos.blockingSleep(100));
         stage.runUntil(10);
         stage.simulation().within(() -> work.interrupt("stop"));

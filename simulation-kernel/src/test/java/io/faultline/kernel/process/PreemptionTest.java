@@ -39,7 +39,7 @@ class PreemptionTest {
     }
 
     @Test
-    void theMoreUrgentTakesFromTheLeastUrgentAndAmongEqualsFromTheLastThatCame() {
+    void aMoreUrgentRequestPreemptsTheLeastUrgentMostRecentHolder() {
         works(0, "ann", 1, 5, 100);
         works(1, "bob", 1, 5, 100);
         works(10, "cat", 1, 1, 20);
@@ -62,7 +62,7 @@ class PreemptionTest {
     }
 
     @Test
-    void nobodyLosesPlacesThatWouldNotSuffice() {
+    void noHolderIsPreemptedIfTheFreedCapacityWouldNotSuffice() {
         works(0, "ann", 1, 5, 100);
         works(1, "bob", 1, 1, 30);
         works(2, "cat", 2, 2, 10);
@@ -78,7 +78,7 @@ class PreemptionTest {
     }
 
     @Test
-    void whatIsLeftOfThePlacesThatWereTakenTogetherGoesToTheNext() {
+    void surplusCapacityFreedByAPreemptionGoesToTheNextWaiter() {
         works(0, "ann", 2, 5, 100);
         works(1, "bob", 1, 7, 10);
         works(2, "cat", 1, 1, 10);
@@ -95,7 +95,7 @@ class PreemptionTest {
 
     /// A job that is pushed aside comes back and works for as long as was left.
     @Test
-    void whoeverLostItsPlaceCanTakeItAgain() {
+    void aPreemptedHolderCanReacquireTheResource() {
         stage.at(
                 0,
                 "job",
@@ -122,7 +122,7 @@ class PreemptionTest {
     }
 
     @Test
-    void anOrdinaryResourceTakesNothingAway() {
+    void preemptingANonPreemptibleResourceIsRejected() {
         var desk = stage.make(() -> new Resource("desk", 1));
         stage.at(0, "ann", () -> desk.preempt(1, LONG, 0));
         assertThatThrownBy(stage::run)

@@ -35,7 +35,7 @@ class StockTest {
     }
 
     @Test
-    void whoeverWantsMoreThanThereIsWaitsAndIsNotOvertaken() {
+    void aTakeAboveTheCurrentLevelWaitsAndIsNotOvertaken() {
         takes(0, "ann", 30);
         takes(1, "bob", 50);
         takes(2, "cat", 5); // would fit, and waits behind
@@ -52,7 +52,7 @@ class StockTest {
     }
 
     @Test
-    void whoeverPutsWaitsForRoomForAllOfIt() {
+    void aPutWaitsUntilTheWholeAmountFits() {
         puts(0, "dan", 70);
         takes(1, "ann", 5);
         takes(2, "ann", 5);
@@ -63,7 +63,7 @@ class StockTest {
     }
 
     @Test
-    void aTimeOutMovesNothingAndMakesWayForTheNext() {
+    void aTimedOutTakeRemovesNothingAndUnblocksTheNextWaiter() {
         stage.at(0, "ann", () -> say(petrol.take(60, 9)));
         takes(1, "bob", 10);
         stage.at(2, "cat", () -> say(petrol.take(1, 0)));
@@ -84,7 +84,7 @@ class StockTest {
     }
 
     @Test
-    void theMeanLevelIsThatCountedByHand() {
+    void theMeanLevelIsWeightedByTime() {
         takes(10, "ann", 40);
         puts(30, "dan", 100);
         stage.runUntil(40);

@@ -29,7 +29,7 @@ class TaskTest {
     }
 
     @Test
-    void whoeverStartsATaskGoesOnAndGetsItsResultWhereItJoins() {
+    void theCallerContinuesAfterStartingATaskAndJoinReturnsTheResult() {
         stage.at(
                 0,
                 "ann",
@@ -50,7 +50,7 @@ class TaskTest {
     }
 
     @Test
-    void whatATaskHasSleptAheadCounts() {
+    void joinWaitsForTheNonBlockingSleepOfATask() {
         stage.at(
                 0,
                 "ann",
@@ -156,7 +156,7 @@ class TaskTest {
     }
 
     @Test
-    void aTaskThatHasNotBegunIsCalledOff() {
+    void interruptingATaskBeforeItStartsCancelsIt() {
         stage.at(
                 0,
                 "ann",

@@ -18,7 +18,7 @@ class ValueSignalTest {
     }
 
     @Test
-    void everyoneWhoWaitsGetsTheValue() {
+    void signalDeliversTheValueToOneWaiterAndSignalAllToEveryWaiter() {
         waits(0, "ann", 50);
         waits(1, "bob", 50);
         stage.at(10, "cat", () -> price.signal(7));

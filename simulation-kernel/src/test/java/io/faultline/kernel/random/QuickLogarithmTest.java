@@ -15,7 +15,7 @@ class QuickLogarithmTest {
     private final RandomStream random = new RandomStreams(11).stream("uniforms");
 
     @Test
-    void isAsCloseToTheLogarithmAsItSays() {
+    void theApproximationStaysWithinItsDeclaredErrorBound() {
         double worst = 0;
         for (int i = 0; i < DRAWS; i++) {
             // Powers, so that small numbers are among them; all are multiples of the unit.
@@ -39,7 +39,7 @@ class QuickLogarithmTest {
 
     @ParameterizedTest
     @ValueSource(doubles = {1e-9, 0.3, 1, 7.5, 1e3, 1e6, 123_456_789, 3e12, 1e15, 1e18, 1e300})
-    void everySpanIsTheQuantileToTheNanosecond(double mean) {
+    void exponentialDurationsMatchTheExactQuantileToTheNanosecond(double mean) {
         var distribution = new Exponential(mean);
         for (int i = 0; i < DRAWS; i++) {
             assertIsQuantile(distribution, random.nextUniform());

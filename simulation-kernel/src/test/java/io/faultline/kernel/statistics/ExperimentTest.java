@@ -59,14 +59,14 @@ class ExperimentTest {
     }
 
     @Test
-    void moreRunsBeginWithTheSame() {
+    void aLongerExperimentStartsWithTheSameSeeds() {
         var few = Experiment.run(3, 42, seed -> seed);
         assertThat(Experiment.run(9, 42, seed -> seed)).startsWith(few.toArray(Long[]::new));
         assertThat(Experiment.run(3, 43, seed -> seed)).doesNotContainAnyElementsOf(few);
     }
 
     @Test
-    void runsGoOnUntilTheMeanIsKnownWell() {
+    void runsContinueUntilTheConfidenceIntervalIsNarrowEnough() {
         var runs = new AtomicInteger();
         var stays =
                 Experiment.seriesWithin(
@@ -90,7 +90,7 @@ class ExperimentTest {
     /// Twenty runs tell a clerk who is two percent faster from the other if both have the same
     /// customers, and do not if each has its own.
     @Test
-    void variantsWithTheSameSeedsDifferByTheVariantAlone() {
+    void pairedSeedsRevealADifferenceThatIndependentSeedsMiss() {
         var slow = Experiment.series(20, 1, seed -> stay(seed, 0.50));
         var fast = Experiment.series(20, 1, seed -> stay(seed, 0.49));
         var others = Experiment.series(20, 2, seed -> stay(seed, 0.49));

@@ -46,7 +46,7 @@ class SeriesTest {
 
     /// SciPy 1.17.1: `t.interval(0.95, 3, mean(x), sem(x))`.
     @Test
-    void theMeanHasStudentsInterval() {
+    void theMeanHasAStudentsTConfidenceInterval() {
         var mean = Series.of(4, 7, 13, 16).mean(0.95);
         assertThat(mean.value()).isEqualTo(10);
         assertThat(mean.low()).isCloseTo(1.2845118527357045, within(1e-8));
@@ -56,7 +56,7 @@ class SeriesTest {
 
     /// The ranks 40 and 61 of 100 for the median, and 2 and 9 of 10, are those of the tables.
     @Test
-    void aQuantileHasAnIntervalFromOneValueToAnother() {
+    void theConfidenceIntervalOfAQuantileIsBoundedByOrderStatistics() {
         var hundred = Series.of(IntStream.rangeClosed(1, 100).mapToDouble(i -> 101 - i).toArray());
         assertThat(hundred.quantile(0.5, 0.95)).isEqualTo(new Estimate(50, 40, 61, 0.95, 100));
         var ten = hundred.from(90);
@@ -65,7 +65,7 @@ class SeriesTest {
     }
 
     @Test
-    void batchesOfLikeValuesGiveAnIntervalThatHolds() {
+    void batchMeansOfCorrelatedValuesGiveTheNominalCoverage() {
         var batches = covered(series -> series.batches(20).mean(0.95));
         assertThat(batches.judge(0.95, 0.02)).as(batches.toString()).isEqualTo(Verdict.AGREES);
     }
@@ -73,7 +73,7 @@ class SeriesTest {
     /// Negative control: with the variance of independent values, the interval is √3 times too
     /// narrow, and holds in three of four cases.
     @Test
-    void likeValuesTakenForIndependentOnesDoNot() {
+    void treatingCorrelatedValuesAsIndependentGivesTooLowCoverage() {
         var alone = covered(series -> series.mean(0.95));
         assertThat(alone.judge(0.95, 0.05)).as(alone.toString()).isEqualTo(Verdict.DISAGREES);
         assertThat(alone.judge(0.742, 0.05)).as(alone.toString()).isEqualTo(Verdict.AGREES);
@@ -98,13 +98,13 @@ class SeriesTest {
     }
 
     @Test
-    void aRunThatBeginsAsItGoesOnHasNoLongWarmUp() {
+    void aStationarySeriesHasAtMostAShortWarmUp() {
         assertThat(process(1, 4_000, 0, 100).warmUp().orElseThrow()).isLessThan(400);
         assertThat(Series.of(new double[100]).warmUp()).hasValue(0);
     }
 
     @Test
-    void aRunThatHasNotSettledSaysSo() {
+    void aSeriesWithoutASteadyStateIsReportedAsTooShort() {
         var growing = Series.of(IntStream.range(0, 1_000).asDoubleStream().toArray());
         assertThat(growing.warmUp()).isEmpty();
         assertThatThrownBy(growing::withoutWarmUp)
@@ -114,7 +114,7 @@ class SeriesTest {
     }
 
     @Test
-    void whatDoesNotFillABatchIsLeftOutAtTheBeginning() {
+    void leadingValuesThatDoNotFillABatchAreDropped() {
         assertThat(Series.of(9, 1, 3, 5, 7).batches(2).values()).containsExactly(2, 6);
         assertThatThrownBy(() -> Series.of(1, 2).batches(3))
                 .hasMessageStartingWith("cannot divide 2 values into 3 batches");

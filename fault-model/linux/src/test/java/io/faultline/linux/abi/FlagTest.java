@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /// No flag passes unexamined.
 class FlagTest {
     @Test
-    void flagsThatWorkPass() {
+    void aSimulatedFlagIsAccepted() {
         assertThat(Flag.Group.RENAME.failing(Flag.RENAME_EXCHANGE.bit())).isEmpty();
     }
 

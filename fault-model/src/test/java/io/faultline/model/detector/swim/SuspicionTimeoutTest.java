@@ -25,7 +25,7 @@ class SuspicionTimeoutTest {
         "4, 3,  5, 2000, 30000, -3000",
         "5, 3, 10, 2000, 30000, -8000",
     })
-    void aSuspicionStandsTheShorterTheMoreShareIt(
+    void theTimeoutShrinksWithEachConfirmation(
             int others, int needed, int elapsed, int least, int most, int left) {
         var time = new SuspicionTimeout(least * MS, most * MS, needed);
         assertThat(time.remaining(others, elapsed * 1000 * MS)).isEqualTo(left * MS);
@@ -33,19 +33,19 @@ class SuspicionTimeoutTest {
 
     @ParameterizedTest
     @CsvSource({"5, 1000", "10, 1000", "50, 1698", "100, 2000", "500, 2698", "1000, 3000"})
-    void aSuspicionStandsTheLongerTheMoreMembersThereAre(int members, int third) {
+    void theTimeoutGrowsWithTheNumberOfMembers(int members, int third) {
         var time = SuspicionTimeout.of(members, 3, 1, 1000 * MS);
         assertThat(time.remaining(0, 0)).isEqualTo(3 * third * MS);
     }
 
     @Test
-    void inASmallGroupNobodyWaitsForOthers() {
+    void aGroupTooSmallForConfirmationsUsesTheMinimumTimeout() {
         assertThat(SuspicionTimeout.of(3, 4, 6, 1000 * MS).remaining(0, 0)).isEqualTo(4000 * MS);
         assertThat(SuspicionTimeout.of(4, 4, 6, 1000 * MS).remaining(0, 0)).isEqualTo(24_000 * MS);
     }
 
     @Test
-    void onlyANewerWordIsBelieved() {
+    void onlyANewerMembershipUpdateIsAccepted() {
         var roster = new MemberStatusTable(3);
         assertThat(roster.hear(new MembershipUpdate(1, SwimStatus.ALIVE, 0, 0))).isFalse();
         assertThat(roster.hear(new MembershipUpdate(1, SwimStatus.SUSPECTED, 0, 0))).isTrue();
@@ -62,7 +62,7 @@ class SuspicionTimeoutTest {
     }
 
     @Test
-    void whatWasToldTheFewestIsToldFirst() {
+    void theLeastTransmittedUpdateIsSentFirst() {
         var random = new RandomStreams(1).stream("rumours");
         var rumours = new DisseminationQueue((told, _, _) -> told < 2, 9, random);
         var one = new MembershipUpdate(1, SwimStatus.DEAD, 0, 0);
@@ -77,7 +77,7 @@ class SuspicionTimeoutTest {
     }
 
     @Test
-    void aMemberInBadHealthTakesMoreTime() {
+    void poorLocalHealthScalesUpTimeouts() {
         var health = new LocalHealth(8);
         health.suffer(3);
         assertThat(health.scaled(1000)).isEqualTo(4000);

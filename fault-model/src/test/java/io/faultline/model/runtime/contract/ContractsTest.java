@@ -48,7 +48,7 @@ class ContractsTest {
 
     @ParameterizedTest
     @MethodSource("names")
-    void keepsItsPromise(String name) throws IOException {
+    void eachContractPrintsTheSameOutputAsInAnOrdinaryJvm(String name) throws IOException {
         var run =
                 new TestRun(
                         Settings.of(3),
@@ -91,7 +91,7 @@ class ContractsTest {
     }
 
     @Test
-    void anOrdinaryJvmSaysSo() throws Exception {
+    void regeneratesTheGoldenFileFromAnOrdinaryJvm() throws Exception {
         assumeTrue("write".equals(System.getProperty("golden")), "runs only with -Dgolden=write");
         var runs = new ArrayList<Future<String>>();
         try (var pool = Executors.newFixedThreadPool(2)) {

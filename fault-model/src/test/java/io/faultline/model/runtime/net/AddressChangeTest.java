@@ -39,7 +39,7 @@ class AddressChangeTest {
     }
 
     @Test
-    void thatClientSurvivesACrashThatKeepsTheAddress() {
+    void aClientThatResolvesOnceSurvivesACrashThatKeepsTheAddress() {
         var run = EchoClient.run(RESOLVES_ONCE).during(6000, 7000, new Crash(List.of(), FIRST));
         assertThat(printed(run.until(21_000))).endsWith(OK, OK);
     }

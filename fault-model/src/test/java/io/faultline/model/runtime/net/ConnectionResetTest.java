@@ -37,7 +37,7 @@ class ConnectionResetTest {
     }
 
     @Test
-    void itWaitsForAConnectionUntilItEnds() {
+    void theFaultResetsALaterConnectionOnlyWhileItIsActive() {
         assertThat(printed(EchoClient.run().during(0, 6000, FAULT).until(11_000)))
                 .containsExactly(BROKEN, OK);
         assertThat(printed(EchoClient.run().during(0, 4000, FAULT).until(11_000)))

@@ -62,7 +62,7 @@ class NameServerTest {
     }
 
     @Test
-    void itKnowsTheAddressAndTheNameOfEveryHost() throws IOException {
+    void theServerAnswersForwardAndReverseLookupsForEveryHost() throws IOException {
         var run =
                 run(
                         Asks.class,
@@ -92,7 +92,7 @@ class NameServerTest {
     }
 
     @Test
-    void itObeysTheDnsFaults() throws IOException {
+    void queriesAreSubjectToDnsFaults() throws IOException {
         var run =
                 run(Asks.class, "A n1", "A n1", "A n1", "A n1", "PTR 2.0.0.10.in-addr.arpa")
                         .during(500, 1500, new DnsFailure(FIRST))
@@ -109,7 +109,7 @@ class NameServerTest {
     }
 
     @Test
-    void theDnsFaultsOfOtherHostsDoNotAffectIt() throws IOException {
+    void dnsFaultsOnOtherHostsDoNotAffectAQuery() throws IOException {
         var run =
                 run(Asks.class, "A n1")
                         .at(0, new DnsFailure(SECOND))
@@ -165,7 +165,7 @@ class NameServerTest {
                     a response is dropped, 0007 8000 0001000000000000 026e310000010001, ''
                     half a header is dropped, 0007 0000, ''
                     """)
-    void itFollowsTheWireFormat(String rule, String query, String response) {
+    void responsesFollowTheDnsWireFormat(String rule, String query, String response) {
         var lan = Lan.of(2, 1);
         var socket = lan.machine(0).udp();
         var bytes = HexFormat.of().parseHex(query.replace(" ", ""));

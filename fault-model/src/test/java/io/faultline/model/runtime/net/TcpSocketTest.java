@@ -68,7 +68,7 @@ class TcpSocketTest {
     }
 
     @Test
-    void whatIsWrittenArrivesAndIsAnswered() {
+    void dataFlowsInBothDirections() {
         var lan = Lan.of(2, 10);
         var ends = lan.connection();
         assertThat(lan.read(ends[1])).isEqualTo("" + -EAGAIN);
@@ -84,7 +84,7 @@ class TcpSocketTest {
     }
 
     @Test
-    void aPortWithoutAProgramRefuses() {
+    void connectingToAPortWithoutAListenerIsRefused() {
         var lan = Lan.of(2, 10);
         var client = lan.connect(0, 1);
         lan.pass(20);
@@ -109,7 +109,7 @@ class TcpSocketTest {
     /// Lost are, among others, whole flights and acknowledgements.
     @ParameterizedTest
     @ValueSource(doubles = {0, 0.01, 0.2})
-    void everythingArrivesInOrderHoweverMuchIsLost(double loss) {
+    void allBytesArriveInOrderDespitePacketLossAndDuplication(double loss) {
         var lan = new Lan(2, new Uniform(5e6, 15e6), loss);
         lan.during(
                 0,
@@ -141,7 +141,7 @@ class TcpSocketTest {
     /// The segment of 1000 is lost, and sent again at 1220, 1660 and 2540: each wait is twice as
     /// long, and the first is 200 ms more than the round trip.
     @Test
-    void whatASplitStoppedArrivesWithTheFirstRepetitionAfterIt() {
+    void dataSentDuringASplitArrivesWithTheFirstRetransmissionAfterIt() {
         var lan = Lan.of(2, 10).during(1000, 2000, cutOff(1));
         var ends = lan.connection();
         lan.pass(1000 - lan.now());
@@ -153,7 +153,7 @@ class TcpSocketTest {
     }
 
     @Test
-    void aConnectionThatNobodyUsesOutlivesAnySplit() {
+    void anIdleConnectionSurvivesALongSplit() {
         var lan = Lan.of(2, 10).during(1000, 10_000_000, cutOff(1));
         var ends = lan.connection();
         lan.pass(10_000_100);
@@ -164,7 +164,7 @@ class TcpSocketTest {
 
     /// `tcp_retries2`: "a hypothetical timeout of 924.6 seconds", with a round trip of 0.
     @Test
-    void dataThatNobodyAcknowledgesBreakTheConnectionAfterAQuarterOfAnHour() {
+    void unacknowledgedDataTimesOutTheConnectionAfterAboutFifteenMinutes() {
         var lan = Lan.of(2, 0).during(1000, 10_000_000, cutOff(1));
         var ends = lan.connection();
         lan.pass(1000 - lan.now());
@@ -179,7 +179,7 @@ class TcpSocketTest {
     }
 
     @Test
-    void whoIsHeardButDoesNotHearIsGivenUpByTheOther() {
+    void aSenderThatReceivesNoAcksTimesOutAlthoughItsDataArrives() {
         var lan = Lan.of(2, 0).during(1000, 10_000_000, oneWay(0, Direction.IN));
         var ends = lan.connection();
         lan.pass(1000 - lan.now());
@@ -191,7 +191,7 @@ class TcpSocketTest {
     }
 
     @Test
-    void eachDirectionEndsForItself() {
+    void aHalfClosedConnectionStillCarriesDataInTheOtherDirection() {
         var lan = Lan.of(2, 10);
         var ends = lan.connection();
         lan.write(ends[0], "all");
@@ -208,7 +208,7 @@ class TcpSocketTest {
     }
 
     @Test
-    void whoWritesToAClosedSocketIsResetThenFindsThePipeBroken() {
+    void theSecondWriteToAClosedPeerFailsWithEpipe() {
         var lan = Lan.of(2, 10);
         var ends = lan.connection();
         lan.now(ends[1]::close);
@@ -220,7 +220,7 @@ class TcpSocketTest {
     }
 
     @Test
-    void closingWithUnreadDataResetsTheOther() {
+    void closingWithUnreadDataResetsThePeer() {
         var lan = Lan.of(2, 10);
         var ends = lan.connection();
         lan.write(ends[0], "unread");
@@ -231,7 +231,7 @@ class TcpSocketTest {
     }
 
     @Test
-    void aMachineThatStartsAgainResetsConnectionsFromBefore() {
+    void aRebootedHostResetsItsOldConnections() {
         var lan =
                 Lan.of(2, 10)
                         .during(1000, 5000, new Crash(List.of(), Selector.of(new NodeId("n1"))));
@@ -248,7 +248,7 @@ class TcpSocketTest {
 
     /// 75 s after each of nine questions, the first after two hours.
     @Test
-    void keepAliveFindsOutThatTheOtherIsGone() {
+    void keepAliveDetectsAnUnreachablePeer() {
         var lan = Lan.of(2, 10).during(1000, 100_000_000, cutOff(1));
         var ends = lan.connection();
         lan.now(() ->
@@ -300,7 +300,7 @@ class TcpSocketTest {
     }
 
     @Test
-    void whoDoesNotReadHoldsUpWhoWrites() {
+    void aReceiverThatDoesNotReadBlocksTheSender() {
         var lan = Lan.of(2, 10);
         var ends = lan.connection();
         var block = new byte[10_000];
@@ -324,7 +324,7 @@ class TcpSocketTest {
     }
 
     @Test
-    void aFullBacklogIgnoresWhoComesNext() {
+    void aFullBacklogDropsNewConnectionAttempts() {
         var lan = Lan.of(2, 10);
         var listener = lan.listener(1);
         lan.now(() -> listener.listen(1));
@@ -354,7 +354,7 @@ class TcpSocketTest {
     }
 
     @Test
-    void aPortOfConnectionsThatAreJustOverIsOnlyForThoseWhoDoNotMind() {
+    void bindingAPortInTimeWaitRequiresSoReuseaddr() {
         var lan = Lan.of(2, 10);
         var listener = lan.listener(1);
         var client = lan.connect(0, 1);
@@ -375,7 +375,7 @@ class TcpSocketTest {
     }
 
     @Test
-    void whoListensOnLoopbackIsNotReachedFromOutside() {
+    void aLoopbackListenerIsUnreachableFromOtherHosts() {
         var lan = Lan.of(2, 10);
         var listener = lan.machine(1).tcp();
         listener.bind(Address.LOOPBACK, Lan.PORT);
@@ -392,7 +392,7 @@ class TcpSocketTest {
     /// answer to take it along, which does not come: the answer is there after 40 ms and two round
     /// trips.
     @Test
-    void twoSmallWritesBeforeAnAnswerWaitForEachOtherUnlessThereIsNoDelay() {
+    void nagleAndDelayedAckStallASecondSmallWriteUnlessTcpNodelayIsSet() {
         assertThat(timeOfRequest(false)).isEqualTo(80);
         assertThat(timeOfRequest(true)).isEqualTo(20);
     }
@@ -401,7 +401,7 @@ class TcpSocketTest {
     /// algorithm*, 1997: a segment in each round trip, times 1.22, over the root of the loss. An
     /// acknowledgement for every other segment makes the factor 0.87.
     @Test
-    void lossSlowsAConnectionDownByItsSquareRoot() {
+    void throughputFallsWithTheSquareRootOfTheLossRate() {
         double one = bytesPerSecond(0.01);
         double four = bytesPerSecond(0.04);
         assertThat(one / (1448 / 0.02 / 0.1)).isBetween(0.8, 1.3);
@@ -411,7 +411,7 @@ class TcpSocketTest {
 
     /// What arrives is told of once a second, and each loss by itself.
     @Test
-    void aTraceTellsOfTrafficInSumsAndOfLossesAndFailuresOneByOne() {
+    void theTraceAggregatesTrafficButRecordsEachLossAndFailure() {
         var lan = Lan.of(2, 10).during(2000, 2005, cutOff(1));
         var ends = lan.connection();
         lan.pass(2000 - lan.now());
@@ -433,7 +433,7 @@ class TcpSocketTest {
 
     /// What an end receives counts from the last time that it has sent something itself.
     @Test
-    void sizesThatAreAskedForAreObservedOnceInEachMessage() {
+    void eachConfiguredByteThresholdIsRecordedOncePerMessage() {
         var lan = Lan.of(2, 10).observing(new Bytes(3_000), new Bytes(1_000));
         var ends = lan.connection();
         for (int size : new int[] {999, 1_000, 2_500}) {

@@ -49,7 +49,7 @@ class UdpSocketTest {
     }
 
     @Test
-    void aDatagramSaysWhereItIsFromAndIsAnswered() {
+    void aReceiverCanReplyToTheSourceAddressOfADatagram() {
         var lan = Lan.of(2, 10);
         var server = bound(lan, 1);
         var client = lan.machine(0).udp();
@@ -64,7 +64,7 @@ class UdpSocketTest {
     }
 
     @Test
-    void aSocketIsClosedAfterItsMachineHasLostItsPower() {
+    void closingASocketFromBeforeAPowerFailureDoesNotFreeAReboundPort() {
         var lan = Lan.of(1, 10);
         var old = bound(lan, 0);
         lan.machine(0).powerOff();
@@ -79,7 +79,7 @@ class UdpSocketTest {
     }
 
     @Test
-    void theShareOfLossIsLostForGood() {
+    void datagramsAreDroppedAtTheLossRateAndNeverRetransmitted() {
         var lan = new Lan(2, new Constant(1e6), 0.2);
         var server = bound(lan, 1);
         var client = lan.machine(0).udp();
@@ -95,7 +95,7 @@ class UdpSocketTest {
     }
 
     @Test
-    void laterOnesMayOvertake() {
+    void datagramsCanBeReordered() {
         var lan = new Lan(2, new Uniform(1e6, 50e6), 0);
         var server = bound(lan, 1);
         var client = lan.machine(0).udp();
@@ -109,7 +109,7 @@ class UdpSocketTest {
     }
 
     @Test
-    void onlyWhoIsConnectedHearsThatThereIsNoSuchPort() {
+    void onlyAConnectedSocketGetsEconnrefusedFromAClosedPort() {
         var lan = Lan.of(2, 10);
         var client = lan.machine(0).udp();
         send(lan, client, 1, 0);
@@ -124,7 +124,7 @@ class UdpSocketTest {
     }
 
     @Test
-    void aConnectedSocketHearsNobodyElse() {
+    void aConnectedSocketReceivesOnlyFromItsPeer() {
         var lan = Lan.of(3, 10);
         var server = bound(lan, 0);
         server.connect(lan.machine(1).address(), Lan.PORT);
@@ -136,7 +136,7 @@ class UdpSocketTest {
 
     /// 212 992 bytes, of which each datagram takes 512 besides its own.
     @Test
-    void whatAProgramDoesNotReadIsLostOnceTheBufferIsFull() {
+    void datagramsAreDroppedWhenTheReceiveBufferIsFull() {
         var lan = Lan.of(2, 10);
         var server = bound(lan, 1);
         var client = lan.machine(0).udp();
@@ -149,7 +149,7 @@ class UdpSocketTest {
     }
 
     @Test
-    void whatCannotBeSentIsRefused() {
+    void anOversizedDatagramOrAnUnpermittedBroadcastIsRejected() {
         var lan = Lan.of(2, 10);
         var socket = lan.machine(0).udp();
         var somewhere = new Address(lan.machine(1).address(), 1);
@@ -159,7 +159,7 @@ class UdpSocketTest {
     }
 
     @Test
-    void aGroupGetsWhatIsSentToIt() {
+    void aMulticastReachesOnlyTheMembersOfItsGroup() {
         var lan = Lan.of(3, 10);
         var group = new Address(230 << 24 | 1, Lan.PORT);
         var sender = bound(lan, 0);

@@ -49,7 +49,7 @@ class ContainmentTest {
                 "truncate -s 0 %s",
                 "mv %s moved"
             })
-    void itCannotChangeAFileOfAnInstallationThatItReads(String change) throws IOException {
+    void aProgramCanReadButNotModifyInstallationFiles(String change) throws IOException {
         var installation = Files.createDirectory(place.resolve("installation")).toRealPath();
         var file = Files.writeString(installation.resolve("file"), "old\n");
         var command =
@@ -65,7 +65,7 @@ class ContainmentTest {
     }
 
     @Test
-    void anyOtherPathLeadsIntoItsOwnRoot() throws IOException {
+    void pathsOutsideAnInstallationResolveInsideTheProgramsRoot() throws IOException {
         var file = Files.writeString(place.resolve("file"), "real");
 
         assertThat(
@@ -79,7 +79,7 @@ class ContainmentTest {
     }
 
     @Test
-    void itCannotReachARealListener() throws IOException {
+    void aProgramCannotReachARealListener() throws IOException {
         try (var listener =
                 ServerSocketChannel.open()
                         .bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))) {
@@ -98,7 +98,7 @@ class ContainmentTest {
     }
 
     @Test
-    void itCannotSignalARealProcess() throws IOException {
+    void aProgramCannotSignalARealProcess() throws IOException {
         var other = new ProcessBuilder("cat").start();
         try {
             assertThat(printed(ShellRun.of(place, "kill -9 " + other.pid())))

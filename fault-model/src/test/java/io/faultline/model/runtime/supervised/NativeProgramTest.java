@@ -127,7 +127,7 @@ class NativeProgramTest {
     }
 
     @Test
-    void itReachesAJavaProgramByNameOverTheSimulatedNetwork() {
+    void aNativeProgramReachesAJavaProgramByHostnameOverTheSimulatedNetwork() {
         var server =
                 ProcessSpecs.plain(
                         new NodeId("n1"),

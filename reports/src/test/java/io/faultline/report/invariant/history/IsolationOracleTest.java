@@ -81,7 +81,7 @@ class IsolationOracleTest {
     }
 
     @Test
-    void theHistoriesHaveEveryAnswerAndSeparateEachLevelFromTheNext() {
+    void generatedHistoriesCoverEveryOutcomeAndDistinguishAdjacentIsolationLevels() {
         var histories = IntStream.range(0, 2_000).mapToObj(IsolationOracleTest::history).toList();
         for (var answer : Answer.values()) {
             assertThat(histories)

@@ -20,7 +20,7 @@ class LargeHistoryTest {
 
     @ParameterizedTest
     @EnumSource(names = {"UNIQUE_WRITES", "REPEATED_WRITES", "SET_MEMBERS", "UNIQUE_JOBS", "LOCK"})
-    void commonWorkloadsAreDecidedBothWays(Workload workload) {
+    void correctAndAnomalousHistoriesOfCommonWorkloadsAreDecided(Workload workload) {
         assertDecided(workload, 1);
     }
 
@@ -30,7 +30,7 @@ class LargeHistoryTest {
             names = {"LISTED_QUEUE", "UNIQUE_APPENDS", "REPEATED_APPENDS", "OVERWRITTEN_LIST"})
     @Tag("slow")
     @Tag("mutants")
-    void harderWorkloadsAreDecidedBothWays(Workload workload) {
+    void correctAndAnomalousHistoriesOfHarderWorkloadsAreDecided(Workload workload) {
         assertDecided(workload, 2);
     }
 
@@ -38,7 +38,7 @@ class LargeHistoryTest {
     @EnumSource(names = {"UNIQUE_APPENDS", "REPEATED_APPENDS"})
     @Tag("slow")
     @Tag("mutants")
-    void listsAreDecidedBothWays(Workload workload) {
+    void correctAndAnomalousListHistoriesAreDecided(Workload workload) {
         assertDecided(workload, 1);
     }
 

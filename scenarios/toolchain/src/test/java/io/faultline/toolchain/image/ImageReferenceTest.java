@@ -19,7 +19,7 @@ class ImageReferenceTest {
         "Registry.Example:5000/a/b/c, registry.example:5000/a/b/c:latest, registry.example:5000",
         "[::1]:5000/app:1, [::1]:5000/app:1, [::1]:5000"
     })
-    void aNameIsCompleted(String text, String complete, String host) {
+    void aShortNameExpandsToAFullyQualifiedReference(String text, String complete, String host) {
         assertThat(ImageReference.parse(text))
                 .hasToString(complete)
                 .extracting(ImageReference::apiHost)

@@ -113,7 +113,8 @@ class RegistryLoginTest {
 
     @ParameterizedTest
     @CsvSource({"DOCKER_CONFIG, other", "REGISTRY_AUTH_FILE, other/config.json"})
-    void aVariableNamesAnotherFile(String variable, String path) throws IOException {
+    void anEnvironmentVariableSelectsTheCredentialsFile(String variable, String path)
+            throws IOException {
         fixture.environment.put(variable, fixture.root.resolve(path).toString());
         write("other/config.json", "\uFEFF{'auths':\r\n{'HOST': {'auth': 'AUTH'}}}");
         registry.requireBasicLogin("ann", PASSWORD);
@@ -266,7 +267,7 @@ class RegistryLoginTest {
     }
 
     @Test
-    void aPasswordInTheNameIsNotRepeated() {
+    void aPasswordInTheImageNameIsRedactedFromTheError() {
         name = "ann:" + PASSWORD + "@" + name;
 
         assertRefused("'…@" + registry.address() + "/team/app:1': it is not a valid name");

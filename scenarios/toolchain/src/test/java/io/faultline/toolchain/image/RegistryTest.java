@@ -114,7 +114,7 @@ class RegistryTest {
     }
 
     @Test
-    void anIndexGivesTheBaselineImageForThisMachineAndIsWhatIsPinned() {
+    void anIndexResolvesToTheBaselinePlatformImageAndTheIndexDigestIsPinned() {
         registry.push(
                 "team/app",
                 "1",
@@ -149,7 +149,7 @@ class RegistryTest {
     }
 
     @Test
-    void whatTheRegistryLacksIsNamed() {
+    void aMissingTagDigestPlatformOrSupportedManifestIsReported() {
         assertRefused(name + "0", "has no team/app:10; check the name");
         assertRefused(name + "@" + Digest.of(new byte[0]), "does not have the digest", "lock file");
         assertRefused(
@@ -206,7 +206,7 @@ class RegistryTest {
     }
 
     @Test
-    void aBusyRegistryIsAskedAgainWhenItSays() {
+    void aBusyRegistryIsRetriedAfterItsRetryAfterDelay() {
         var failures = new AtomicInteger(2);
         onLayer(it -> {
             it.getResponseHeaders().set("Retry-After", failures.get() == 2 ? "0" : "7");

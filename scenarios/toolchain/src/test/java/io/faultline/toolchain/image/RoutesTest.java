@@ -30,7 +30,7 @@ class RoutesTest {
         "http://127.0.0.1:1, http://localhost:2/x",
         "http://[::1]:1, https://b.example/x"
     })
-    void aServerMayReferToHttpsAndLoopbackToLoopback(URI server, String location) {
+    void aRedirectMayLeadToHttpsOrFromLoopbackToLoopback(URI server, String location) {
         assertThat(HttpRequests.follow(server, location)).hasPath("/x");
     }
 

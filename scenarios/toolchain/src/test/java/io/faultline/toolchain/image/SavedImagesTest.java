@@ -238,7 +238,7 @@ class SavedImagesTest {
     }
 
     @Test
-    void whatAKilledProcessLeftIsReplaced() throws IOException {
+    void aPartialCacheEntryOfAKilledProcessIsReplaced() throws IOException {
         fixture.write("cache/" + new Digest(image.id()).hex() + ".partial/contents/0", "half");
 
         assertThat(StoreFixture.listing(fixture.load(TestImage.tar(image.dockerFiles()))))
@@ -388,7 +388,7 @@ class SavedImagesTest {
     }
 
     @Test
-    void whatIsNotOneRunnableImageIsExplained() {
+    void anArchiveWithoutExactlyOneRunnableImageIsRefusedWithAReason() {
         assertRefused("<html>".repeat(200).getBytes(StandardCharsets.UTF_8), "not a tar archive");
         assertRefused(
                 new TestLayer().file("etc/passwd", "").tar(), "'docker save', not 'docker export'");

@@ -58,7 +58,8 @@ class InitialiserStatementsTest {
         "looped, looped",
         "last, last"
     })
-    void keepsTheWritesThatBelongTogether(String field, String writes) throws IOException {
+    void aFieldsStatementKeepsOnlyTheWritesThatItDependsOn(String field, String writes)
+            throws IOException {
         var initialiser =
                 JdkStaticsTest.parse(Sample.class).methods().stream()
                         .filter(InitialiserHooks::is)
