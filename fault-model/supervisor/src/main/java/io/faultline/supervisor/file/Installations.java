@@ -21,6 +21,9 @@ public final class Installations {
                     "/etc/alternatives",
                     "/etc/ssl");
 
+    /// A JDK of Debian links its `conf` to a directory such as `/etc/java-25-openjdk`.
+    private static final String JDK_CONFIGURATION = "/etc/java-";
+
     private final Map<String, String> mounts = new LinkedHashMap<>();
 
     public Installations(List<Path> directories) {
@@ -43,7 +46,7 @@ public final class Installations {
                 return true;
             }
         }
-        return false;
+        return name.startsWith(JDK_CONFIGURATION);
     }
 
     /// The real directories by their names in a guest, without those of the operating system.
