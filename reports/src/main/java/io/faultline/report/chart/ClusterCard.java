@@ -32,7 +32,7 @@ public final class ClusterCard {
         html.raw(" arranged by location. It shows their actual state and the controller's view of");
         html.raw(" their shards. Letters mark the sides of a network split.</p>\n");
         frame("At the start", SimTime.ZERO, html);
-        map.telling().ifPresent(at -> frame("Worst moment, at " + times.of(at), at, html));
+        map.worstMoment().ifPresent(at -> frame("Worst moment, at " + times.of(at), at, html));
         html.raw("</div>\n");
     }
 
@@ -43,7 +43,7 @@ public final class ClusterCard {
                 "<p class=\"state\">Controller: <b class=\"charge\">%s</b>. Network: <b"
                         + " class=\"cut\">%s</b>.</p>\n"
                         + "<div class=\"regions\">",
-                ClusterMap.at(at, map.charge()), cut.sentence());
+                ClusterMap.at(at, map.controllers()), cut.sentence());
         var ring = new ClusterRing(map);
         if (ring.isDrawn()) {
             ring.write(at, html);

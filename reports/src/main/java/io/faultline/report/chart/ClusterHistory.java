@@ -72,18 +72,18 @@ final class ClusterHistory {
     private final Map<PartitionId, DownCause> downs = new TreeMap<>();
     private final Map<PartitionId, SortedSet<Integer>> copies = new HashMap<>(); // never iterated
     private final Map<Integer, List<PartitionId>> replicas = new HashMap<>(); // never iterated
-    private final SortedSet<PartitionId> doubted = new TreeSet<>();
+    private final SortedSet<PartitionId> unhealthy = new TreeSet<>();
     private final Map<NodeId, String> handlers = new HashMap<>(); // looked up, never iterated
-    private final Map<NodeId, String> offices = new LinkedHashMap<>();
-    private final List<List<Change<Look>>> looks = new ArrayList<>();
-    private final List<Change<String>> charge = new ArrayList<>();
+    private final Map<NodeId, String> leaderLabels = new LinkedHashMap<>();
+    private final List<List<Change<Look>>> statesBySpot = new ArrayList<>();
+    private final List<Change<String>> controllers = new ArrayList<>();
     private final SortedSet<Integer> stale = new TreeSet<>();
     private Optional<DownCause> coordinator = Optional.empty();
     private String inCharge;
     private boolean isSettling;
     private SimTime next = SimTime.ZERO;
     private int worst;
-    private Optional<SimTime> telling = Optional.empty();
+    private Optional<SimTime> worstMoment = Optional.empty();
 
     ClusterHistory(Trace trace, ClusterLayout spots, SimTime end, boolean membersLead) {
         this.trace = trace;
@@ -92,7 +92,7 @@ final class ClusterHistory {
         this.step = spots.residents().size() > ClusterLayout.MOST ? end.nanos() / STEPS : 0;
         this.inCharge = membersLead ? "none" : Topology.COORDINATOR.name();
         for (int i = 0; i < spots.all().size(); i++) {
-            looks.add(new ArrayList<>());
+            statesBySpot.add(new ArrayList<>());
             stale.add(i);
             for (var node : spots.all().get(i).nodes()) {
                 spotOf.put(node, i);
@@ -126,9 +126,9 @@ final class ClusterHistory {
                 StatusChanged.class,
                 it -> {
                     if (it.to() == PartitionStatus.HEALTHY) {
-                        doubted.remove(it.partition());
+                        unhealthy.remove(it.partition());
                     } else {
-                        doubted.add(it.partition());
+                        unhealthy.add(it.partition());
                     }
                     return homeOf.get(it.partition());
                 });
@@ -208,10 +208,10 @@ final class ClusterHistory {
     private void settle(SimTime now) {
         isSettling = false;
         lead(now);
-        int wrong = downs.size() + doubted.size();
+        int wrong = downs.size() + unhealthy.size();
         if (wrong > worst) {
             worst = wrong;
-            telling = Optional.of(now);
+            worstMoment = Optional.of(now);
             next = now;
         }
         if (!now.isBefore(next)) {
@@ -232,23 +232,23 @@ final class ClusterHistory {
                     those.putIfAbsent(lead.node(), "stale leader in term " + lead.term());
                 }
             }
-            if (!those.equals(offices)) {
-                Stream.concat(those.keySet().stream(), offices.keySet().stream())
+            if (!those.equals(leaderLabels)) {
+                Stream.concat(those.keySet().stream(), leaderLabels.keySet().stream())
                         .filter(spotOf::containsKey)
                         .forEach(node -> stale.add(spotOf.get(node)));
-                offices.clear();
-                offices.putAll(those);
+                leaderLabels.clear();
+                leaderLabels.putAll(those);
             }
             text = leader.map(Lead::toString).orElse("none");
         }
-        if (charge.isEmpty() || !charge.getLast().now().equals(text)) {
-            charge.add(new Change<>(now, text));
+        if (controllers.isEmpty() || !controllers.getLast().now().equals(text)) {
+            controllers.add(new Change<>(now, text));
         }
     }
 
     private void renew(SimTime now) {
         for (int i : stale) {
-            var changes = looks.get(i);
+            var changes = statesBySpot.get(i);
             var look = look(spots.all().get(i));
             if (changes.isEmpty() || !changes.getLast().now().equals(look)) {
                 changes.add(new Change<>(now, look));
@@ -282,8 +282,8 @@ final class ClusterHistory {
         }
         for (var node : spot.nodes()) {
             var who = spot.nodes().size() == 1 ? "" : node + " ";
-            if (offices.containsKey(node)) {
-                lines.add(who + offices.get(node));
+            if (leaderLabels.containsKey(node)) {
+                lines.add(who + leaderLabels.get(node));
             }
             if (handlers.containsKey(node)) {
                 lines.add(who + "runs handler " + handlers.get(node));
@@ -294,7 +294,7 @@ final class ClusterHistory {
                 lines,
                 "replicates",
                 all.stream().map(it -> copies.getOrDefault(it, new TreeSet<>())).toList());
-        boolean isDoubted = all.stream().anyMatch(doubted::contains);
+        boolean isDoubted = all.stream().anyMatch(unhealthy::contains);
         var tone =
                 up.isEmpty()
                         ? Tone.DOWN
@@ -329,7 +329,7 @@ final class ClusterHistory {
         }
     }
 
-    ClusterMap read(List<NetworkPartitionState> partings) {
+    ClusterMap read(List<NetworkPartitionState> splits) {
         course.read();
         renew(trace.size() == 0 ? SimTime.ZERO : trace.get(trace.size() - 1).time());
         var cuts = new ArrayList<Change<Cut>>();
@@ -337,27 +337,27 @@ final class ClusterHistory {
                 new Change<>(
                         SimTime.ZERO,
                         cut(new NetworkPartitionState(SimTime.ZERO, List.of(), List.of()))));
-        partings.forEach(parting -> cuts.add(new Change<>(parting.since(), cut(parting))));
+        splits.forEach(split -> cuts.add(new Change<>(split.since(), cut(split))));
         var all = new ArrayList<ClusterMap.Spot>();
-        for (int i = 0; i < looks.size(); i++) {
+        for (int i = 0; i < statesBySpot.size(); i++) {
             var spot = spots.all().get(i);
             all.add(
                     new ClusterMap.Spot(
-                            spot.name(), spot.place(), spots.residents(spot), looks.get(i)));
+                            spot.name(), spot.place(), spots.residents(spot), statesBySpot.get(i)));
         }
-        return new ClusterMap(all, charge, cuts, telling);
+        return new ClusterMap(all, controllers, cuts, worstMoment);
     }
 
     /// Labels the sides of a network partition with letters, except fully connected sides.
-    private Cut cut(NetworkPartitionState parting) {
+    private Cut cut(NetworkPartitionState split) {
         var letters = new TreeMap<Integer, String>();
-        parting.closed().forEach(way -> letters.put(way.from(), ""));
-        parting.closed().forEach(way -> letters.put(way.to(), ""));
+        split.closed().forEach(way -> letters.put(way.from(), ""));
+        split.closed().forEach(way -> letters.put(way.to(), ""));
         letters.replaceAll((side, _) -> letter(letters.headMap(side).size()));
         var ofSpots = new ArrayList<SortedSet<String>>();
         spots.all().forEach(_ -> ofSpots.add(new TreeSet<>()));
         letters.forEach((side, letter) ->
-                parting.sides()
+                split.sides()
                         .get(side)
                         .forEach(node -> {
                             if (spotOf.containsKey(node)) {
@@ -365,9 +365,9 @@ final class ClusterHistory {
                             }
                         }));
         return new Cut(
-                sentence(parting, letters),
+                sentence(split, letters),
                 ofSpots.stream().map(some -> String.join(" ", some)).toList(),
-                parting.closed().stream()
+                split.closed().stream()
                         .map(way -> letters.get(way.from()) + ">" + letters.get(way.to()))
                         .toList());
     }
@@ -376,14 +376,14 @@ final class ClusterHistory {
         return number < 26 ? String.valueOf((char) ('A' + number)) : "A" + number;
     }
 
-    private static String sentence(NetworkPartitionState parting, Map<Integer, String> letters) {
-        if (parting.isWhole()) {
+    private static String sentence(NetworkPartitionState split, Map<Integer, String> letters) {
+        if (split.isWhole()) {
             return "connected";
         }
         var ways = new ArrayList<String>();
-        for (var way : parting.closed()) {
+        for (var way : split.closed()) {
             boolean isBoth =
-                    parting.closed().contains(new NetworkPartitionState.Way(way.to(), way.from()));
+                    split.closed().contains(new NetworkPartitionState.Way(way.to(), way.from()));
             if (!isBoth || way.from() < way.to()) {
                 ways.add(
                         letters.get(way.from())
@@ -393,7 +393,7 @@ final class ClusterHistory {
         }
         var sides = new ArrayList<String>();
         letters.forEach((side, letter) -> {
-            var names = parting.sides().get(side).stream().map(NodeId::name).toList();
+            var names = split.sides().get(side).stream().map(NodeId::name).toList();
             sides.add(letter + ": " + NameRanges.of(names, MOST_NAMES));
         });
         return "split, %s%s (%s%s)"

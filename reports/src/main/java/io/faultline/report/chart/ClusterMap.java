@@ -21,14 +21,14 @@ import java.util.Optional;
 /// nodes of a rack, zone or region.
 ///
 /// @param spots the boxes; those of one location are adjacent
-/// @param charge the controller in charge, over time
+/// @param controllers the controller in charge, over time
 /// @param cuts the network partitions, over time
-/// @param telling the moment with the most unhealthy shards; empty if there never are any
+/// @param worstMoment the moment with the most unhealthy shards; empty if there never are any
 public record ClusterMap(
         List<Spot> spots,
-        List<Change<String>> charge,
+        List<Change<String>> controllers,
         List<Change<Cut>> cuts,
-        Optional<SimTime> telling) {
+        Optional<SimTime> worstMoment) {
 
     /// One box of the diagram: a node, or several nodes in one location.
     ///
@@ -133,12 +133,12 @@ public record ClusterMap(
         }
         json.writeEndArray();
         json.writeArrayPropertyStart("charge");
-        for (var change : charge) {
+        for (var change : controllers) {
             json.writeNumber(change.since().nanos());
             json.writeString(change.now());
         }
         json.writeEndArray();
-        json.writeNumberProperty("telling", telling.map(SimTime::nanos).orElse(-1L));
+        json.writeNumberProperty("telling", worstMoment.map(SimTime::nanos).orElse(-1L));
         json.writeArrayPropertyStart("cuts");
         for (var change : cuts) {
             json.writeNumber(change.since().nanos());

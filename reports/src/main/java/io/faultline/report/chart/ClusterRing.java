@@ -51,7 +51,7 @@ record ClusterRing(ClusterMap map) {
     private void node(int number, SimTime at, Html html) {
         var spot = map.spots().get(number);
         var tone = ClusterMap.at(at, spot.looks()).tone();
-        boolean isInCharge = ClusterMap.at(at, map.charge()).split(" ")[0].equals(spot.name());
+        boolean isInCharge = ClusterMap.at(at, map.controllers()).split(" ")[0].equals(spot.name());
         int x = x(number, RADIUS);
         int y = y(number, RADIUS);
         int aside = x(number, RADIUS + NAME);

@@ -52,7 +52,7 @@ class ClusterMapTest {
         assertThat(look(map, 2, 1000)).isEqualTo("crashed");
         assertThat(look(map, 2, 2500)).isEqualTo("crashed\nsuspected");
         assertThat(look(map, 2, 3000)).isEqualTo("up\nsuspected");
-        assertThat(map.telling()).contains(time(2000));
+        assertThat(map.worstMoment()).contains(time(2000));
         assertThat(ClusterMap.at(time(3000), map.spots().get(2).looks()).tone())
                 .isEqualTo(Tone.DOUBTED);
     }
@@ -82,8 +82,8 @@ class ClusterMapTest {
 
         var map = map(List.of());
         assertThat(map.spots()).hasSize(3);
-        assertThat(ClusterMap.at(time(0), map.charge())).isEqualTo("none");
-        assertThat(ClusterMap.at(time(1500), map.charge())).isEqualTo("n2 in term 1");
+        assertThat(ClusterMap.at(time(0), map.controllers())).isEqualTo("none");
+        assertThat(ClusterMap.at(time(1500), map.controllers())).isEqualTo("n2 in term 1");
         assertThat(look(map, 2, 1200)).isEqualTo("up\nstale leader in term 1");
         assertThat(look(map, 2, 1500)).isEqualTo("up\n★ leader in term 1");
     }
@@ -93,8 +93,8 @@ class ClusterMapTest {
         trace.place(1).at(1000, new NodeCrashed(Topology.COORDINATOR));
 
         var map = map(List.of());
-        assertThat(ClusterMap.at(time(0), map.charge())).isEqualTo("coordinator");
-        assertThat(ClusterMap.at(time(1000), map.charge())).startsWith("none (");
+        assertThat(ClusterMap.at(time(0), map.controllers())).isEqualTo("coordinator");
+        assertThat(ClusterMap.at(time(1000), map.controllers())).startsWith("none (");
         assertThat(look(map, 0, 1000)).isEqualTo("crashed");
     }
 
@@ -137,7 +137,7 @@ class ClusterMapTest {
         return ClusterMap.at(time(millis), map.spots().get(spot).looks()).text();
     }
 
-    private ClusterMap map(List<NetworkPartitionState> partings) {
+    private ClusterMap map(List<NetworkPartitionState> splits) {
         var result =
                 Result.of(
                         "test",
@@ -166,7 +166,7 @@ class ClusterMapTest {
                                 result.verdict(),
                                 result.definitions(),
                                 new LinkedHashMap<>(),
-                                partings,
+                                splits,
                                 result.replay(),
                                 result.version()))
                 .orElseThrow();

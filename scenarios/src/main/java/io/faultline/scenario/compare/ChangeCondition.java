@@ -94,7 +94,7 @@ public record ChangeCondition(
         if (above ? sum <= 0 : sum >= 0) {
             return Answer.NOT_MET;
         }
-        return SignFlipTest.chance(beyond) <= level ? Answer.MET : Answer.OPEN;
+        return SignFlipTest.pValue(beyond) <= level ? Answer.MET : Answer.OPEN;
     }
 
     /// Tests a number of new failure signatures against this condition.

@@ -221,17 +221,17 @@ public final class Comparison {
     /// equal in every pair do not count as tests, since they cannot be significant.
     public static Set<ComparedMetric> shown(List<? extends MetricChange> differences) {
         var shown = new LinkedHashSet<ComparedMetric>();
-        var chances = new LinkedHashMap<ComparedMetric, Double>();
+        var pValues = new LinkedHashMap<ComparedMetric, Double>();
         for (var difference : differences) {
             if (!difference.figure().equals(ComparedMetric.FAILING)) {
                 if (!difference.isNone()) {
-                    chances.put(difference.figure(), difference.chance());
+                    pValues.put(difference.figure(), difference.pValue());
                 }
-            } else if (difference.chance() <= HALF) {
+            } else if (difference.pValue() <= HALF) {
                 shown.add(difference.figure());
             }
         }
-        var sorted = chances.entrySet().stream().sorted(Map.Entry.comparingByValue()).toList();
+        var sorted = pValues.entrySet().stream().sorted(Map.Entry.comparingByValue()).toList();
         for (int i = 0; i < sorted.size(); i++) {
             if (sorted.get(i).getValue() > HALF / (sorted.size() - i)) {
                 break;

@@ -97,7 +97,7 @@ final class ComparisonJson {
                 .with("high95", difference.interval().map(Confidence::high))
                 .with("larger", difference.larger())
                 .with("smaller", difference.smaller())
-                .with("chance", difference.chance())
+                .with("chance", difference.pValue())
                 .with("shown", isShown);
     }
 

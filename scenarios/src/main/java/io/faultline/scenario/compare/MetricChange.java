@@ -28,7 +28,7 @@ public interface MetricChange {
     boolean isNone();
 
     /// The p-value: the probability that noise alone gives a difference at least this large.
-    double chance();
+    double pValue();
 
     /// The 95% confidence interval of the change, if it can be computed.
     Optional<Confidence> interval();

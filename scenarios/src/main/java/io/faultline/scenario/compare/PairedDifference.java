@@ -55,8 +55,8 @@ public record PairedDifference(ComparedMetric figure, double[] before, double[] 
     }
 
     @Override
-    public double chance() {
-        return SignFlipTest.chance(beyond(1, 0));
+    public double pValue() {
+        return SignFlipTest.pValue(beyond(1, 0));
     }
 
     /// Returns `after - (times * before + more)` for each pair.

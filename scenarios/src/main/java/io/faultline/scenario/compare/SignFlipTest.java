@@ -22,7 +22,7 @@ final class SignFlipTest {
     private SignFlipTest() {}
 
     /// The two-sided p-value of the mean difference; 1 if all differences are 0.
-    static double chance(double... differences) {
+    static double pValue(double... differences) {
         var sizes = Arrays.stream(differences).filter(value -> value != 0).map(Math::abs).toArray();
         if (sizes.length == 0) {
             return 1;

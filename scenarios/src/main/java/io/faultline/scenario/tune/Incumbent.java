@@ -31,7 +31,7 @@ record Incumbent(
         List<TuningGoal> goals) {
 
     /// The significance level; strict, because many comparisons are made.
-    private static final double CHANCE = 0.01;
+    private static final double SIGNIFICANCE_LEVEL = 0.01;
 
     private static final int FEW = 3;
 
@@ -99,7 +99,7 @@ record Incumbent(
         if (!(more >= 0)) {
             return Outlook.PERHAPS_LESS;
         }
-        return difference.chance() < CHANCE ? Outlook.MORE : Outlook.PERHAPS_NO_LESS;
+        return difference.pValue() < SIGNIFICANCE_LEVEL ? Outlook.MORE : Outlook.PERHAPS_NO_LESS;
     }
 
     /// Compares counts: the other candidate's count so far is a lower bound of its final count.
@@ -133,7 +133,8 @@ record Incumbent(
         double spread =
                 Math.sqrt(squares(pairs, differences.change()) / (count - 1) * (1 + 1.0 / count));
         double reach =
-                new TDistribution(null, count - 1.0).inverseCumulativeProbability(1 - CHANCE / 2);
+                new TDistribution(null, count - 1.0)
+                        .inverseCumulativeProbability(1 - SIGNIFICANCE_LEVEL / 2);
         return change + reach * spread < 0;
     }
 

@@ -30,7 +30,7 @@ record PooledComparison(
         int pairs,
         double from,
         double to,
-        double chance,
+        double pValue,
         Optional<Confidence> interval)
         implements MetricChange {
 

@@ -542,7 +542,7 @@ public final class TuningReport {
                     .with("change", difference.change())
                     .with("low95", difference.interval().map(Confidence::low))
                     .with("high95", difference.interval().map(Confidence::high))
-                    .with("chance", difference.chance());
+                    .with("chance", difference.pValue());
         }
         return json.with("shown", proof.orElseThrow().shown().contains(difference.figure()));
     }

@@ -40,7 +40,7 @@ class SignFlipTestTest {
     @MethodSource("sizes")
     void theFalsePositiveRateDoesNotExceedTheSignificanceLevel(double... sizes) {
         for (double level : LEVELS) {
-            assertThat(alarms(sizes, it -> SignFlipTest.chance(it) <= level))
+            assertThat(alarms(sizes, it -> SignFlipTest.pValue(it) <= level))
                     .as("share of patterns at the level %s", level)
                     .isLessThanOrEqualTo(level);
         }
@@ -79,22 +79,22 @@ class SignFlipTestTest {
     void anIncreaseInEveryPairHasThePValueOfAllHeadsOrAllTails(int pairs) {
         var differences = new double[pairs];
         Arrays.fill(differences, 3);
-        assertThat(SignFlipTest.chance(differences))
+        assertThat(SignFlipTest.pValue(differences))
                 .isCloseTo(Math.scalb(1.0, 1 - pairs), within(1e-12));
     }
 
     /// McNemar's exact test of 8 against 2: 2 · (1 + 10 + 45) / 2^10.
     @Test
     void binaryOutcomesGiveThePValueOfMcNemarsExactTest() {
-        assertThat(SignFlipTest.chance(1, 1, 1, 1, 0, 1, 1, 1, 1, -1, 0, 0, -1))
+        assertThat(SignFlipTest.pValue(1, 1, 1, 1, 0, 1, 1, 1, 1, -1, 0, 0, -1))
                 .isCloseTo(0.109375, within(1e-12));
     }
 
     /// Of the sums of 1, 2 and 4 with any signs, 7 is the largest; 5 or more are two of four.
     @Test
     void differencesAreWeightedByTheirMagnitude() {
-        assertThat(SignFlipTest.chance(1, 2, 4)).isEqualTo(0.25);
-        assertThat(SignFlipTest.chance(-1, 2, 4)).isEqualTo(0.5);
-        assertThat(SignFlipTest.chance(0, 0)).isEqualTo(1);
+        assertThat(SignFlipTest.pValue(1, 2, 4)).isEqualTo(0.25);
+        assertThat(SignFlipTest.pValue(-1, 2, 4)).isEqualTo(0.5);
+        assertThat(SignFlipTest.pValue(0, 0)).isEqualTo(1);
     }
 }

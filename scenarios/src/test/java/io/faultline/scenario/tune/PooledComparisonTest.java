@@ -40,7 +40,7 @@ class PooledComparisonTest {
         assertThat(interval.high()).isGreaterThan(5e7);
         double half = 1.96 * 1e8 * Math.sqrt(Math.PI / 2 * 2 / 1000);
         assertThat((interval.high() - interval.low()) / 2).isCloseTo(half, within(0.3 * half));
-        assertThat(found.chance()).isLessThan(0.002);
+        assertThat(found.pValue()).isLessThan(0.002);
     }
 
     /// Of a hundred comparisons of equal settings, more than eleven have a chance below 5 % in
@@ -54,8 +54,8 @@ class PooledComparisonTest {
                 IntStream.range(0, 100)
                         .mapToDouble(_ ->
                                 PooledComparison.of(MEDIAN, runs(8, 0, random), runs(8, 0, random))
-                                        .chance())
-                        .filter(chance -> chance < 0.05)
+                                        .pValue())
+                        .filter(pValue -> pValue < 0.05)
                         .count();
         assertThat(wrong).isLessThanOrEqualTo(11);
     }
