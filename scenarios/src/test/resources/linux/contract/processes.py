@@ -8,7 +8,7 @@ import signal
 import socket
 import time
 
-from steps import in_child, libc, outcome, settle, step
+from steps import checked, in_child, libc, outcome, settle, step
 
 
 def limited(limit, value, action):
@@ -108,6 +108,22 @@ def processor_timer():
     while not fired:
         time.monotonic()
     return asleep, fired, signal.getitimer(signal.ITIMER_PROF)
+
+
+@step
+def restart_after_a_signal():
+    def read(interrupts):
+        """Python would repeat the call itself, so this uses the C library."""
+        handled, (reading, writing), parent = [], os.pipe(), os.getpid()
+        signal.signal(signal.SIGUSR1, lambda *_: handled.append(True))
+        signal.siginterrupt(signal.SIGUSR1, interrupts)
+        signal.pthread_sigmask(signal.SIG_UNBLOCK, [signal.SIGUSR1])
+        writer = in_child(lambda: (settle(), os.kill(parent, signal.SIGUSR1), settle(), os.write(writing, b"late")))
+        result = checked(libc.read(reading, ctypes.create_string_buffer(8), 8))
+        writer()
+        return result, handled
+
+    return read(False), read(True)
 
 
 print("done")
