@@ -255,7 +255,8 @@ public final class Tracee {
     /// The thread is left inside the kernel's signal handling, which restarts the call if the
     /// signal is gone by then.
     public void interrupt() {
-        execute(SystemCall.GETPID);
+        // Where the result overwrites the first argument, a restart takes that from this call.
+        execute(SystemCall.GETPID, registers.argument(0));
         store(registers.copy().interrupted(-ERESTARTSYS));
         ptrace(INTERRUPT, 0, 0);
         advance(CONT, PtraceStop::isInterruption);
