@@ -1,5 +1,7 @@
 package io.faultline.jdk;
 
+import io.faultline.linux.StatLayout;
+
 import java.util.List;
 
 /// The native code policy of a simulated program: it lists the JNI libraries that the program may
@@ -8,6 +10,9 @@ public interface NativeCode {
 
     /// The allowed JNI libraries besides the built-in ones, as substrings of their file names.
     List<String> libraries();
+
+    /// The layout of `struct stat` that JNI libraries for this machine expect.
+    StatLayout statLayout();
 
     /// Records that the program has loaded a JNI library, which runs as real code.
     void loaded(String library);

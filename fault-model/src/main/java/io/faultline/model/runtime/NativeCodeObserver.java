@@ -2,7 +2,9 @@ package io.faultline.model.runtime;
 
 import io.faultline.jdk.NativeCode;
 import io.faultline.kernel.entity.Kronos;
+import io.faultline.linux.StatLayout;
 import io.faultline.model.observation.ProgramObserved.NativeCodeUsed;
+import io.faultline.supervisor.arch.Abi;
 
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -24,6 +26,11 @@ public record NativeCodeObserver(ProcessSpec program) implements NativeCode {
     @Override
     public List<String> libraries() {
         return program.nativeLibraries();
+    }
+
+    @Override
+    public StatLayout statLayout() {
+        return Abi.ofThisJvm().map(it -> it.conventions().stat()).orElse(StatLayout.GENERIC);
     }
 
     @Override

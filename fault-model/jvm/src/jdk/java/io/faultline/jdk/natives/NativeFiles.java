@@ -7,8 +7,6 @@ import static java.lang.foreign.ValueLayout.JAVA_SHORT_UNALIGNED;
 
 import io.faultline.linux.Errno;
 
-import jdk.internal.util.Architecture;
-
 import sun.nio.ch.DirectBuffer;
 import sun.nio.ch.FileChannelImpl;
 
@@ -289,16 +287,17 @@ final class NativeFiles {
         return fill(to, file.inode, file.mode, size, file.modified);
     }
 
-    /// Fills a `struct stat`, which x86-64 lays out differently from asm-generic/stat.h.
+    /// Fills a `struct stat`.
     private long fill(long address, long inode, int mode, long size, long modified) {
-        boolean isX64 = Architecture.isX64();
-        var stat = NativeHeap.at(address, isX64 ? 144 : 128).fill((byte) 0);
+        var layout =
+                process.jvm().outside(() -> process.jvm().platform().nativeCode().statLayout());
+        var stat = NativeHeap.at(address, layout.size()).fill((byte) 0);
         stat.set(JAVA_LONG_UNALIGNED, 0, 1);
         stat.set(JAVA_LONG_UNALIGNED, 8, inode);
-        stat.set(JAVA_INT_UNALIGNED, isX64 ? 16 : 20, inodes.containsValue(inode) ? 1 : 0);
-        stat.set(JAVA_INT_UNALIGNED, isX64 ? 24 : 16, mode);
-        stat.set(JAVA_INT_UNALIGNED, isX64 ? 28 : 24, USER);
-        stat.set(JAVA_INT_UNALIGNED, isX64 ? 32 : 28, USER);
+        stat.set(JAVA_INT_UNALIGNED, layout.links(), inodes.containsValue(inode) ? 1 : 0);
+        stat.set(JAVA_INT_UNALIGNED, layout.mode(), mode);
+        stat.set(JAVA_INT_UNALIGNED, layout.owner(), USER);
+        stat.set(JAVA_INT_UNALIGNED, layout.owner() + Integer.BYTES, USER);
         stat.set(JAVA_LONG_UNALIGNED, 48, size);
         stat.set(JAVA_INT_UNALIGNED, 56, NativeHeap.PAGE);
         stat.set(JAVA_LONG_UNALIGNED, 64, Math.ceilDiv(size, 512));

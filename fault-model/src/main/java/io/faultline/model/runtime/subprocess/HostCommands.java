@@ -1,6 +1,7 @@
 package io.faultline.model.runtime.subprocess;
 
 import io.faultline.jdk.Launch.CommandResult;
+import io.faultline.supervisor.arch.Abi;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -56,7 +57,10 @@ record HostCommands(String host) {
         if (!arguments.hasOnly("a" + UNAME)) {
             return null;
         }
-        var architecture = System.getProperty("os.arch", "").replace("amd64", "x86_64");
+        var architecture =
+                Abi.ofThisJvm()
+                        .map(it -> it.names().machine())
+                        .orElse(System.getProperty("os.arch", ""));
         var all = List.of("Linux", host, "6.12", "#1 SMP", architecture, "GNU/Linux");
         var asked = new ArrayList<String>();
         for (int i = 0; i < all.size(); i++) {

@@ -1,5 +1,6 @@
 package io.faultline.supervisor.amd64;
 
+import io.faultline.linux.StatLayout;
 import io.faultline.supervisor.arch.Architecture;
 import io.faultline.supervisor.arch.InstructionSet;
 import io.faultline.supervisor.arch.Registers;

@@ -1,8 +1,11 @@
 package io.faultline.supervisor.arch;
 
+import io.faultline.linux.StatLayout;
+
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
+import java.util.Optional;
 
 /// The constants and structure layouts of Linux on this machine's processor, which the supervisor
 /// needs to emulate system calls.
@@ -18,7 +21,7 @@ public final class Abi {
     public static final long FREE_ADDRESS = 0x2000_0000_0000L;
 
     private static final Architecture.Conventions CONVENTIONS = ARCHITECTURE.conventions();
-    private static final Architecture.StatLayout STAT = CONVENTIONS.stat();
+    private static final StatLayout STAT = CONVENTIONS.stat();
 
     public static final int O_DIRECT = CONVENTIONS.open().direct();
     public static final int O_DIRECTORY = CONVENTIONS.open().directory();
@@ -99,6 +102,11 @@ public final class Abi {
     /// Whether this JVM runs on Linux for a supported processor.
     public static boolean isNative() {
         return "Linux".equals(System.getProperty("os.name")) && isOfThisJvm(ARCHITECTURE);
+    }
+
+    /// The architecture of this JVM, on any operating system; empty if it is not supported.
+    public static Optional<Architecture> ofThisJvm() {
+        return Optional.of(ARCHITECTURE).filter(Abi::isOfThisJvm);
     }
 
     /// A structure of zeros, in the machine's byte order.

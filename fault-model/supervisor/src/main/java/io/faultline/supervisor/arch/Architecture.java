@@ -1,5 +1,7 @@
 package io.faultline.supervisor.arch;
 
+import io.faultline.linux.StatLayout;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,9 +21,6 @@ public interface Architecture {
 
     /// The flags of `open(2)` whose values differ between processors.
     record OpenBits(int direct, int directory, int noFollow) {}
-
-    /// The size of `struct stat`, and the offsets of the fields whose positions differ.
-    record StatLayout(int size, int links, int mode, int owner) {}
 
     /// @param audit the `AUDIT_ARCH_` value that a seccomp filter sees
     /// @param epollEventSize that of `struct epoll_event`, which ends with its data

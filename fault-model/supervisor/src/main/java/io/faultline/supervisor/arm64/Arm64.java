@@ -1,5 +1,6 @@
 package io.faultline.supervisor.arm64;
 
+import io.faultline.linux.StatLayout;
 import io.faultline.supervisor.arch.Architecture;
 import io.faultline.supervisor.arch.InstructionSet;
 import io.faultline.supervisor.arch.Registers;
@@ -52,7 +53,7 @@ public final class Arm64 implements Architecture {
         return new Conventions(
                 AUDIT_ARCH_AARCH64,
                 new OpenBits(0x1_0000, 0x4000, 0x8000),
-                new StatLayout(128, 20, 16, 24),
+                StatLayout.GENERIC,
                 16,
                 4,
                 SIGNAL_FRAME);
