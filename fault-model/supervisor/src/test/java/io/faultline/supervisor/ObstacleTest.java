@@ -28,6 +28,8 @@ class ObstacleTest {
         "PTRACE, 1, ptrace is denied, --cap-add SYS_PTRACE",
         "PRCTL, 22, cannot trap reads of the processor, use Linux",
         "PRCTL, 0, self-test has failed: a read of the processor, use Linux",
+        "SECCOMP, 0, self-test has failed: a system call was not intercepted, use Linux",
+        "MADVISE, 22, memory pages are larger than 4 kB, use a kernel with pages of 4 kB",
         "PERSONALITY, 1, address randomisation cannot be switched off, --security-opt"
                 + " seccomp=unconfined"
     })
