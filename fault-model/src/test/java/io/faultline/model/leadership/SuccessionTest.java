@@ -176,6 +176,7 @@ class SuccessionTest {
                         .until(9000);
         assertThat(run.count(LeaderElected.class)).isEqualTo(2);
         assertThat(run.trace().all(EntitiesMoved.class))
+                .isNotEmpty()
                 .allMatch(moved -> moved.from().rank() == 0);
     }
 
