@@ -34,6 +34,12 @@ class DocumentedCommandsTest {
 
     private static final Pattern MAVEN_SET_UP = Pattern.compile("```sh\n(\\./mvnw [^`]*)```");
 
+    private static final Pattern OLDER_JDK_TEST =
+            Pattern.compile("(?s)## Projects on an older JDK.*?```java\n(.*?)```");
+
+    private static final Path JDK_17 =
+            Path.of("/usr/lib/jvm/java-17-openjdk-" + System.getProperty("os.arch"));
+
     private static final Path POSTGRES = Path.of("/usr/lib/postgresql/15");
 
     @TempDir private static Path installed;
@@ -125,6 +131,45 @@ class DocumentedCommandsTest {
         run(environment + setUp, 0, checkout);
 
         assertThat(run(environment + command.line(), 0, checkout)).endsWith(command.output());
+    }
+
+    /// The example service loses acknowledged writes unless it opens its file with `DSYNC`.
+    @Test
+    @Tag("slow")
+    @Tag("commands")
+    void aJUnitTestOnJdk17FailsForEachViolatedSeedAndPassesAfterTheFix(@TempDir Path project)
+            throws Exception {
+        assumeTrue(Files.isDirectory(JDK_17), "Debian's JDK 17 is not installed");
+        var page = Files.readString(ROOT.resolve("docs/guide/junit.md"));
+        var test = OLDER_JDK_TEST.matcher(page).results().findFirst().orElseThrow().group(1);
+        Files.writeString(
+                Files.createDirectories(project.resolve("src/test/java"))
+                        .resolve("FaultsTest.java"),
+                test);
+        run(
+                """
+                set -e
+                cp '%1$s/scenarios/distribution/src/test/resources/jdk-17/pom.xml' .
+                example='%1$s/docs/examples/applications/my-service'
+                mkdir -p src/main/java client
+                cp "$example/Server.java" src/main/java
+                cp "$example/Client.java" client
+                sed 's|main: Server.java|project: ., main: Server|; s|Client.java|client/&|' "$example/my-service.yaml" >faultline.yaml
+                """
+                        .formatted(ROOT),
+                0,
+                project);
+        var maven =
+                "env -u FAULTLINE_JAVA_HOME JAVA_HOME='%s' PATH='%s':\"$PATH\" mvn -B -V test"
+                        .formatted(JDK_17, installed);
+
+        assertThat(run(maven, 1, project))
+                .contains("Java version: 17", "Tests run: 3, Failures: 3, Errors: 0")
+                .contains("no-acknowledged-write-lost", "faultline.yaml --seed 2");
+
+        run("sed -i 's/Option.APPEND/&, StandardOpenOption.DSYNC/' src/main/java/*", 0, project);
+
+        assertThat(run(maven, 0, project)).contains("Tests run: 3, Failures: 0, Errors: 0");
     }
 
     @Test
